@@ -69,7 +69,7 @@ def test_the_modules_of_the_core_commands_load_without_the_extras() -> None:
         "reform",
         "importers.polls.poll_updates",
     )
-    modules += ("importers.spreadsheet", "importers.polls.poll_reader")
+    modules += ("importers.record_table", "importers.polls.poll_reader")
     process = run_without_extras("\n".join(f"import formateur.{name}" for name in modules))
     assert (process.returncode, process.stderr) == (0, "")
 

@@ -5,6 +5,7 @@ FormateurError
 ├── ModelError        an impossible value, such as a share above one
 ├── ProcedureError    an event that the constitution forbids at that moment; cites the article
 ├── SentenceError     a sentence that is not understood, contradicts the record, or is ambiguous
+├── OpenQuestionError a table with two readings; names both, and the option that chooses
 ├── NoFormationError  a news report that matches no formation of the library
 ├── UnknownNameError  an unknown formation, constitution or party; suggests the nearest name
 ├── WorkerError       a worker or scheduler that is unreachable or runs another version
@@ -20,7 +21,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from difflib import get_close_matches
 from textwrap import shorten
-from typing import Any
+from typing import Any, NamedTuple
 
 MAX_QUOTED = 100  # characters
 SENTENCE_LIST_ADVICE = "'formateur list --sentences' lists what can be said"
@@ -248,6 +249,25 @@ def file_error(path: object, message: str) -> RecordError:
     return RecordError([Problem(str(path), 1, 1, "(file)", message)])
 
 
+class Choice(NamedTuple):
+    """One ``reading`` of a table in words, and the ``values`` of the option that chooses it."""
+
+    reading: str
+    values: tuple[str, ...]
+
+
+class OpenQuestionError(FormateurError):
+    """A ``question`` on a table that only the user can answer, by a command's ``option``."""
+
+    def __init__(self, question: str, option: str, choices: Sequence[Choice]) -> None:
+        lines = [question]
+        for reading, values in choices:
+            options = " ".join(f'{option} "{value}"' for value in values)
+            lines.append(f"  {reading}: {options}")
+        super().__init__("\n".join(lines))
+        self.question, self.option, self.choices = question, option, choices
+
+
 class BrokenFileWarning(UserWarning):
     """A user's file is left out of an answer, because it cannot be read."""
 
@@ -276,13 +296,13 @@ def redirect_warnings(show: Callable[[str], None]) -> Iterator[None]:
         yield
 
 
-def nearest(name: str, known: Iterable[str]) -> str | None:
-    """Return the known name closest to ``name``, or None if none is close.
+def nearest(name: str, known: Iterable[str], likeness: float = 0.6) -> str | None:
+    """Return the known name closest to ``name``, or None if none has that ``likeness``.
 
     >>> nearest("quorem", ["quorum", "ballots"])
     'quorum'
     """
-    matches = get_close_matches(name, list(known), n=1, cutoff=0.6)
+    matches = get_close_matches(name, list(known), n=1, cutoff=likeness)
     return matches[0] if matches else None
 
 

@@ -8,6 +8,8 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 from server_load import running
 
+from helpers.workbooks import workbook
+
 pytestmark = [pytest.mark.browser, pytest.mark.past_record]
 SOURCE, DAY = "https://example.org/count", "2025-12-14"
 TABLE = """Count at midnight
@@ -111,7 +113,7 @@ def test_open_rows_are_asked_for_and_columns_and_lists_chosen(browser: Browser, 
         page.get_by_label("Paste the table").fill("\n".join(["Case,Party,Seats,Extra", *rows]))
         for _ in range(2):  # pressing on is no answer
             press(page, "Read the table")
-            expect(page.get_by_role("alert")).to_contain_text("Say which rows count")
+            expect(page.get_by_role("alert")).to_contain_text("“Case” is “B”, with PiS 260")
             expect(page.get_by_role("button", name="See the effect")).to_have_count(0)
         page.get_by_label("Rows that count").select_option(label="Case: B")
         page.get_by_label("Add the seats under").select_option(label="Extra")
@@ -125,3 +127,38 @@ def test_open_rows_are_asked_for_and_columns_and_lists_chosen(browser: Browser, 
         page.get_by_label("Day of the election").fill(DAY)
         press(page, "See the effect")
         expect(page.locator("#server-effect")).to_contain_text("Third Way 200")
+
+
+def upload(page: Page, site: str, content: bytes) -> None:
+    page.goto(f"{site}result.html?page=austria", timeout=60_000)
+    file = {"name": "count", "mimeType": "application/octet-stream", "buffer": content}
+    page.get_by_label("Or choose a file").set_input_files(file)
+    press(page, "Read the table")
+
+
+def test_a_sheet_and_then_a_column_are_asked_for(browser: Browser, site: str) -> None:
+    old = {"A1": "FPÖ", "B1": 100, "A2": "ÖVP", "B2": 83}
+    new = {"A1": "Party", "B1": "Then", "C1": "Now", "A2": "FPÖ", "B2": 90, "C2": 40}
+    with browser.new_page(java_script_enabled=False) as page:
+        upload(page, site, workbook(old, new | {"A3": "ÖVP", "B3": 93, "C3": 30}))
+        page.get_by_label("“S2”").check()
+        for _ in range(2):  # no column is chosen beforehand
+            press(page, "Read the table")
+            expect(page.get_by_role("alert")).to_contain_text("“Now”, with FPÖ 40")
+        page.get_by_label("Their seats are under").select_option(label="Now")
+        press(page, "Read the table")
+        expect(page.locator("#result-total")).to_contain_text("70 seats")
+
+
+def test_a_spelling_and_then_a_block_are_asked_for(browser: Browser, site: str) -> None:
+    table = "Party,Seats\nFPÖ,100\nÖVP,83\n\nParty,Seats\nFPÖ,40\nÖVP,30\nBürgerliste,5"
+    with browser.new_page(viewport={"width": 360, "height": 740}) as page:
+        upload(page, site, table.encode("mac-roman"))
+        assert Axe().run(page, context="#answer").violations_count == 0
+        assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+        page.get_by_label("Bürgerliste").check()
+        press(page, "Read the table")
+        page.get_by_label("Block 2").check()
+        press(page, "Read the table")
+        names = page.locator(".server-matches label").all_inner_texts()
+        assert names == ["FPÖ", "ÖVP", "Bürgerliste"]

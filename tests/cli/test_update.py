@@ -31,9 +31,9 @@ def _own_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def update_from(text: str, encoding: str = "utf-8") -> int:
+def update_from(text: str, encoding: str = "utf-8", *options: str) -> int:
     Path("table.csv").write_bytes(text.encode(encoding))
-    return run(["update", "--from", "table.csv", "--yes"])
+    return run(["update", "--from", "table.csv", "--yes", *options])
 
 
 def latest(country: str) -> Situation:
@@ -235,15 +235,26 @@ def test_later_commands_read_what_is_kept(capsys: Captured) -> None:
 
 @pytest.mark.parametrize(
     ("country", "name", "encoding"),
-    [("Slovakia", "Ľubica Šimečková", "cp1250"), ("France", "Hélène Lefèvre", "cp1252")],
+    [
+        ("Slovakia", "Ľubica Šimečková", "cp1250"),
+        ("France", "Hélène Lefèvre", "cp1252"),
+        ("Slovakia", "Jānis Paraugs-Ķēniņš", "cp1257"),
+        ("Austria", "Jürgen Müster", "mac-roman"),
+        ("Spain", "María Peña", "mac-roman"),
+        ("Austria", "Ayşe Işık", "cp1254"),
+        ("Bulgaria", "Иван Иванов", "cp1251"),
+    ],
 )
 @pytest.mark.costly
-def test_a_code_page_is_that_of_the_country(country: str, name: str, encoding: str) -> None:
-    assert (
-        update_from(f"sep=;\nCountry;Head;Since;\n{country};{name};20.12.2025;\n;;;\n", encoding)
-        == 0
-    )
-    assert head_of(country) == name
+def test_a_new_name_in_a_code_page_is_offered_in_its_spellings(
+    country: str, name: str, encoding: str, capsys: Captured
+) -> None:
+    table = f"sep=;\nCountry;President;As of;\n{country};{name};20.12.2025;\n;;;\n"
+    assert update_from(table, encoding) == 2
+    assert not user_record(country.lower()).exists()
+    answer = re.search(f'{name}: --encoding "(.*)"', capsys.readouterr().err)[1]
+    assert update_from(table, encoding, "--encoding", answer) == 0
+    assert name in user_record(country.lower()).read_text("utf-8")
 
 
 def test_a_government_has_its_cabinet_and_a_state_its_head() -> None:
@@ -305,7 +316,7 @@ def test_one_chamber_of_a_joint_sitting_leaves_the_other_as_it_is() -> None:
         ),
         (
             SEATS.replace("members", "member"),
-            ":1:3: member: no column of a table of seats; did you",
+            ":1:3: member: there is no such column; did you mean 'members'",
         ),
         (
             "country,head,since\nAustria,A Muster,2099-01-01",
@@ -328,7 +339,11 @@ def test_one_chamber_of_a_joint_sitting_leaves_the_other_as_it_is() -> None:
         ("Wahl 2025\nNr,Gebiet,A,B\n1,Nord,512,300", "needs the seats won, not votes"),
         ("country,party,votes\nAustria,SPÖ,512", "needs the seats won, not votes"),
         ("", ":1:1: (file): is empty"),
-        ("PK\x03\x04\x14\x00", "is no table in a known encoding"),
+        ("\x00\x01\x02\x03\x04", "is no text"),
+        *(
+            (f"country,head\nAustria,{word}", "is no name")
+            for word in ("TBD", "t.b.c.", "(To be announced)", "Not yet known", "#REF!", "N.N.")
+        ),
     ],
 )
 def test_a_wrong_table_is_refused_with_its_line(table: str, message: str, capsys: Captured) -> None:
@@ -387,11 +402,6 @@ def test_a_chamber_that_does_not_sit_yet_leaves_the_outgoing_one(capsys: Capture
 
 def test_a_chamber_of_no_members_is_refused() -> None:
     assert update_from(f"{ELECTION}Austria,ÖVP,0,0,2025-12-20,") == 1
-
-
-def test_another_alphabet_is_not_taken_for_a_latin_one(capsys: Captured) -> None:
-    assert update_from("country,head\nBulgaria,Иван Иванов\n", "cp1251") == 1
-    assert "save it as CSV in UTF-8" in capsys.readouterr().err
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.formatting import format_date
 from formateur.importers.polls.poll_fetching import polled_polities
-from formateur.importers.polls.poll_reader import read_poll_file, read_polls
+from formateur.importers.polls.poll_reader import open_file, parse_polls, read_polls
 from formateur.importers.polls.poll_table import PollChoices
 from formateur.polling.list_names import ListNames
 from formateur.polling.typed_poll import parse_poll
@@ -26,7 +26,6 @@ from formateur.storage.poll_files import (
 )
 from helpers.samples import sampled
 from helpers.services import Answer, Service, article, revision
-from helpers.workbooks import workbook
 
 pytestmark = pytest.mark.usefixtures("parser_in_process")
 
@@ -204,19 +203,6 @@ def test_a_wrong_file_gets_a_remedy(
     assert not (user_folder() / "polls").exists()
 
 
-@pytest.mark.parametrize(
-    "arguments", [(), ("Ireland",), ("Ireland", "--column", "n=sample")], ids=" ".join
-)
-def test_a_workbook_of_polls_is_not_taken_for_a_result(
-    arguments: tuple[str, ...], capsys: Captured
-) -> None:
-    headings = {"A1": "Polls", "A2": "date", "B2": "pollster", "C2": "n", "D2": "FF", "E2": "FG"}
-    poll = {"A3": "2025-06-28", "B3": "Alpha", "C3": 1000, "D3": 50, "E3": 50}
-    Path("polls.xlsx").write_bytes(workbook(headings | poll))
-    assert run(["update", *arguments, "--from", "polls.xlsx", "--yes"]) == 2
-    assert "polls; save it as CSV" in capsys.readouterr().err
-
-
 def test_each_bad_row_is_skipped_with_its_line_and_the_others_are_kept() -> None:
     rows = [
         "date,pollster,CDU,SPD,Tiny",
@@ -234,7 +220,8 @@ def test_each_bad_row_is_skipped_with_its_line_and_the_others_are_kept() -> None
         "2025-01-07,A,50,30,9",
         "2025-01-08,A,50,30",
     ]
-    imported = read_poll_file(table("\n".join(rows)), "hesse", date(2025, 6, 1), PollChoices())
+    (sheet,) = open_file(table("\n".join(rows)))
+    imported = parse_polls(sheet, "polls.csv", "hesse", date(2025, 6, 1), PollChoices())
     assert sorted(row.line for row in imported.skipped) == [3, 4, 5, 6, *range(8, 15)]
     assert [poll.shares["cdu"] for poll in imported.polls["hesse"]] == [60, 50]
     assert "counted as others: Tiny" in imported.notes[-1]

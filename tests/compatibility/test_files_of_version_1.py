@@ -8,7 +8,7 @@ from pathlib import Path
 
 import httpx
 import pytest
-from server_load import running
+from server_load import AUTHORIZATION, running
 
 import formateur as fm
 from formateur.cli import run
@@ -79,7 +79,9 @@ def test_an_assistant_and_a_page_are_told_what_is_left_out(written: Path) -> Non
     result = asyncio.run(build_server(None).call_tool("brief", question))
     assert "check --fix" in result.content[-1].text
     with running(Path.cwd()) as address:
-        page = httpx.get(f"{address}germany-2025-04-01.html", timeout=60, trust_env=False)
+        page = httpx.get(
+            f"{address}germany-2025-04-01.html", headers=AUTHORIZATION, timeout=60, trust_env=False
+        )
     assert page.status_code == 200
     assert "check --fix" in page.text
     assert "leaves out your events" in page.text

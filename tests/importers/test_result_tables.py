@@ -1,19 +1,25 @@
 """Tables of results in the layouts of real files. All figures are invented."""
 
 import io
+import shlex
 import sys
 from pathlib import Path
 
 import pytest
+from openpyxl import Workbook
 
 import formateur as fm
 from formateur.cli import run
 from formateur.editing.party_matching import PartyMatcher
 from formateur.errors import FormateurError
-from formateur.importers.results.result_cells import as_text, read_sheets
 from formateur.importers.results.result_columns import propose_columns
-from formateur.importers.results.result_entry import list_matches, read_sheet
-from formateur.importers.results.result_table import ResultTable
+from formateur.importers.results.result_entry import (
+    choose_block,
+    choose_sheet,
+    list_matches,
+    require_known_spelling,
+)
+from formateur.importers.tables import open_table
 from formateur.record.catalog.library import user_record
 from formateur.storage.party_aliases import read_aliases
 from helpers.workbooks import workbook
@@ -33,9 +39,12 @@ def _home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def seats_in(content: str | bytes) -> dict[str, int]:
     matcher = PartyMatcher(fm.load("Austria").on(DAY))
-    sheet = read_sheet(content.encode() if isinstance(content, str) else content, "it", matcher)
-    assert read_sheet(as_text(sheet).encode(), "it", matcher) == sheet  # as the page sends it back
-    table = ResultTable.of(sheet)
+    sheets = open_table(content.encode() if isinstance(content, str) else content, "it")
+    sheet = choose_sheet(sheets, matcher)
+    require_known_spelling(sheet, matcher)
+    table = choose_block(sheet, matcher)
+    sent_back = open_table(sheet.as_text().encode(), "it")[0]  # as the page does
+    assert choose_block(sent_back, matcher) == table
     return list_matches(table, propose_columns(table, matcher), matcher).results()
 
 
@@ -96,19 +105,101 @@ def test_a_count_need_not_fill_the_chamber(table: str, seats: dict[str, int]) ->
     assert {name.lower(): won for name, won in seats_in(table).items()} == seats
 
 
-@pytest.mark.usefixtures("parser_in_process")
+OLD, NEW = {"FPÖ": 80, "ÖVP": 51, "SPÖ": 52}, {"FPÖ": 30, "ÖVP": 25, "SPÖ": 11}
+
+
+def beside(heading: str, row: str = "{party},{old},{new}") -> str:
+    rows = (row.format(party=party, old=OLD[party], new=NEW[party]) for party in OLD)
+    return "\n".join([heading, *rows])
+
+
+def below(first: str, second: str, old: str = "{party},{old}", new: str = "{party},{new}") -> str:
+    return f"{beside(first, old)}\n{beside(second, new)}"
+
+
+RUNNING_COUNTS = {
+    "years": beside("Party,Seats 2024,Seats 2025"),
+    "bare years": beside("Party,2024,2025"),
+    "a bare year": beside("Party,Seats 2024,2025"),
+    "words": beside("Party,Previous seats,Seats"),
+    "German words": beside("Partei,Mandate bisher,Mandate neu"),
+    "an exit poll": beside("Party,Exit poll,Result"),
+    "rows of years": below(
+        "Year,Party,Seats", "", "2024,{party},{old}", "2025,{party},{new}"
+    ).replace("\n\n", "\n"),
+    "turned": ",FPÖ,ÖVP,SPÖ\nSeats 2024,80,51,52\nSeats 2025,30,25,11",
+}
+TWO_READINGS = {
+    "no headings": beside(""),
+    "unknown words": beside("Party,Then,Now"),
+    "one heading twice": beside("Party,Seats,Seats"),
+    "seats, and a full column": beside("Party,Then,Seats"),
+    "two earlier years": beside("Party,Seats 2019,Seats 2024"),
+    "won, and with leads": beside("Party,Total,Won,Leading", "{party},{old},{new},9"),
+    "rows of two times": below("Time,Party,Seats", "", "20:00,{party},{new}", "23:00,{party},{old}").replace("\n\n", "\n"),
+    "rows of two cases": below("Case,Party,Seats", "", "A,{party},{old}", "B,{party},{new}"),
+    "titled blocks": below("Result 2024\nParty,Seats", "\nResult 2025\nParty,Seats"),
+    "headings again": below("Party,Seats 2024", "Party,Seats 2025"),
+    "only a gap": below("Party,Seats", ""),
+    "only a title": below("Party,Seats", "Tonight"),
+    "other headings": below("Party,Seats", "\nList,Votes,Won", new="{party},9000,{new}"),
+    "side by side": "Party,Seats,,Party,Seats\nFPÖ,80,,SPÖ,11\nÖVP,51,,FPÖ,30\nSPÖ,52,,ÖVP,25",
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("layout", RUNNING_COUNTS)
+def test_headings_decide_for_a_running_count_beside_a_full_result(layout: str) -> None:
+    assert seats_in(RUNNING_COUNTS[layout]) == {"fpo": 30, "ovp": 25, "spo": 11}
+
+
+@pytest.mark.parametrize("layout", TWO_READINGS)
+def test_two_readings_get_a_question_whose_options_give_each(layout: str, capsys: Captured) -> None:
+    table, options = TWO_READINGS[layout], ["--yes", "--date", DAY, "--rest", "vacant"]
+    assert update(*options, table=table) == 2
+    assert not user_record("austria").exists()
+    message = capsys.readouterr().err
+    for seats in (OLD, NEW):
+        (line,) = (line for line in message.splitlines() if f"with FPÖ {seats['FPÖ']}," in line)
+        answer = shlex.split(line[line.index(" --") :])
+        assert update(*options, *answer, table=table) == 0
+        assert seats_kept() == dict(zip(SEATS, seats.values(), strict=True))
+        user_record("austria").unlink()
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "Party,Seats\nFPÖ,70\n\nOpposition\nÖVP,60\nSPÖ,53",
+        "Party,Seats\nFPÖ,70\nParty,Seats\nÖVP,60\nSPÖ,53",
+        "Voters,6000\nTurnout,75\n\nParty,Seats\nFPÖ,70\nÖVP,60\nSPÖ,53\n\nArea,Turnout\nEast,70\nWest,75",
+        "Party,Seats,Women\nFPÖ,70,20\nÖVP,60,25\nSPÖ,53,30",
+        "Party,District seats,Total seats\nFPÖ,20,70\nÖVP,25,60\nSPÖ,30,53",
+        lines(",name,party", "{n},Ann {n}x,{party}"),
+        lines("Name,Party", "Ann {n}x,{party}").replace("\nAnn 90x", "\n\nName,Party\nAnn 90x"),
+        "| Party | Seats |\n|---|---:|\n| FPÖ | 70 |\n| ÖVP | 60 |\n| SPÖ | 53 |",
+    ],
+)  # fmt: skip
+def test_one_table_in_several_pieces_gets_no_question(table: str) -> None:
+    assert seats_in(table) == SEATS
+
+
+def test_the_winners_of_a_running_count_are_not_joined_by_those_who_lead() -> None:
+    rows = [f"D{n}x,{party},{'Won' if n % 2 else 'Leading'}" for n, party in enumerate(MEMBERS)]
+    assert seats_in("\n".join(["Area,Party,Status", *rows])) == {"fpo": 35, "ovp": 30, "spo": 26}
+
+
 @pytest.mark.parametrize(
     ("table", "message"),
     [
         ("Party,Votes\nFPÖ,100\nÖVP,83", "has votes, but no seats"),
         ("Wahl\nNr;Gebiet;FPÖ;;ÖVP;\n;;Stimmen;%;Stimmen;%\n;zu;neu;alt;neu;alt\n1;Nord;51200;50;51200;50", "has votes, but no seats"),
         (lines("Name,Party,Votes", "A{n}x,{party},900\nB{n}x,NEOS,800"), "has votes, but no seats"),
-        (lines("Area,Order,Name,Party,Votes", "D{n}x,1,B{n}x,NEOS,800\nD{n}x,2,A{n}x,{party},900"), "“Order: 1” would fill the chamber"),
-        ("Case,Party,Seats\nA,FPÖ,100\nA,ÖVP,83\nB,FPÖ,83\nB,ÖVP,100", "“Case: A” or “Case: B” would fill"),
+        (lines("Area,Order,Name,Party,Votes", "D{n}x,1,B{n}x,NEOS,800\nD{n}x,2,A{n}x,{party},900"), "Order=only 1"),
+        ("Case,Party,Seats\nA,FPÖ,100\nA,ÖVP,83\nB,FPÖ,83\nB,ÖVP,100", "(?s)Case=only A.*Case=only B"),
         ("Party,Share\nFPÖ,55\nÖVP,45", "seems to have no seats"),
         ("Party,Seats\nFPÖ,100\nÖVP,8.3", "“8.3” under “Seats” is no number of seats for ÖVP"),
         (" \n,,\n", "is empty"),
-        (b"\x00\x01\x02\x03\x04", "no table"),
+        (b"\x00\x01\x02\x03\x04", "is no text"),
     ],
 )  # fmt: skip
 def test_what_is_no_result_is_told_so(table: str | bytes, message: str) -> None:
@@ -118,12 +209,25 @@ def test_what_is_no_result_is_told_so(table: str | bytes, message: str) -> None:
 
 @pytest.mark.parametrize(
     "content",
-    [workbook({"A1": "x", "XFD1048576": 1}), b"PK\x03\x04 and no more", b"a,1\n" * 600_000],
+    [b"a,1\n" * 3000 + b"a," * 3000, b"PK\x03\x04 and no more", b"a,1\n" * 600_000],
     ids=["a vast sheet", "a damaged file", "a large file"],
 )
 def test_an_upload_is_parsed_within_limits(content: bytes) -> None:
-    with pytest.raises(FormateurError, match=r"cannot be read|more than 2 MB"):
-        read_sheets(content, "the file", "cp1252")
+    with pytest.raises(
+        FormateurError, match=r"cannot be read|more than 2 MB|more than 2,000,000 cells"
+    ):
+        open_table(content, "the file")
+
+
+@pytest.mark.costly
+@pytest.mark.parametrize("place", ["Z1048576", "XFD1048576"])
+def test_a_stray_cell_far_away_is_no_obstacle(place: str) -> None:
+    book, content = Workbook(), io.BytesIO()
+    for row in (("FPÖ", 70), ("ÖVP", 60), ("SPÖ", 53)):
+        book.active.append(row)
+    book.active[place] = " "
+    book.save(content)
+    assert seats_in(content.getvalue()) == SEATS
 
 
 TABLE = "Party,Won,Ahead\nFreedom - FP,70,1\nÖVP,60,2\nSPÖ,50,3\nLizard League - LL,3,4\n"

@@ -81,12 +81,6 @@ def test_a_name_means_the_party_of_the_day(
     assert fm.load(polity).on(day).party_names.find(name) == ids
 
 
-def test_importers_take_no_informal_name() -> None:
-    situation = fm.load("Estonia").on("2023-06-01")
-    assert PartyNames(situation).find("Centre") == ["kesk"]
-    assert PartyNames(situation, strict=True).find("Centre") == []
-
-
 def test_a_table_of_polls_is_read_by_the_day_of_each(tmp_path: Path) -> None:
     path, today = tmp_path / "polls.csv", date(2024, 1, 1)
     path.write_text("date,pollster,R,SDE\n1993-06-01,Emor,50,45\n", "utf-8")

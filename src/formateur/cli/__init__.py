@@ -72,7 +72,7 @@ def run(argv: Sequence[str]) -> int:
         print(message, file=sys.stderr)  # noqa: T201 - this is the command line
         return EXIT_USAGE
     if argv and not argv[0].startswith("-"):
-        _warn_of_outdated_files()
+        _warn_of_unused_files()
     try:
         with redirect_warnings(_print_warning):
             app = create_app(argv[0] if argv else None)
@@ -100,14 +100,17 @@ def _print_warning(message: str) -> None:
     print(f"warning: {message}", file=sys.stderr)  # noqa: T201 - this is the command line
 
 
-def _warn_of_outdated_files() -> None:
-    """Say on stderr that the user's folder has facts in an older format, which no answer uses."""
-    from formateur.record.catalog.library import outdated_user_files
+def _warn_of_unused_files() -> None:
+    """Say on stderr that the user's folder has facts which no answer uses."""
+    from formateur.record.catalog.library import misnamed_user_records, outdated_user_files
 
     if paths := outdated_user_files():
         others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
         message = f"Not used, because of an older format: {paths[0]}{others}."
         _print_warning(f"{message} Upgrade with 'formateur check --fix' of Formateur 1.2.")
+    for path, own in misnamed_user_records().items():
+        remedy = "Move its events to" if own.exists() else "Rename it to"
+        _print_warning(f"Not used: {path}. {remedy} {own.name}.")
 
 
 def _empty_value_message(argv: Sequence[str]) -> str | None:

@@ -2,7 +2,7 @@
 
 import os
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from io import TextIOWrapper
 from pathlib import Path
@@ -310,6 +310,18 @@ def confirm_disputed(name: str) -> bool:
 def prompt(question: str, default: str | None) -> str:
     """Ask a ``question`` on stderr, and return the answer."""
     return str(typer.prompt(question, default=default, err=True)).strip()
+
+
+def choose(question: str, readings: Mapping[Parsed, str]) -> Parsed:
+    """Return the key of the one of some ``readings`` that the user picks; exit with 1 for none."""
+    typer.echo(question, err=True)
+    keys = dict(enumerate(readings, 1))
+    for number, key in keys.items():
+        typer.echo(f"  {number}. {readings[key]}", err=True)
+    number = typer.prompt("Which (0: none)", default=0, err=True)
+    if number not in keys:
+        raise typer.Exit(1)
+    return keys[number]
 
 
 def resolve_ambiguity(sentences: Sequence[str], parse: Callable[..., Parsed]) -> Parsed:

@@ -1,23 +1,17 @@
 """``formateur update``: its options, and which ``update_*`` module serves the source."""
 
-from functools import partial
+import re
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated, Literal
 
 import typer
 
-from formateur.cli.add_command import Answers, Anyway, NewLists, Replaces, RestOption, enter_event
-from formateur.cli.options import (
-    complete_place,
-)
+from formateur.cli.add_command import Answers, Anyway, NewLists, Replaces, RestOption
+from formateur.cli.options import complete_place
 from formateur.cli.update_release import Trust, is_release, update_release
-from formateur.questions.arguments import (
-    reject_options,
-    today,
-)
+from formateur.questions.arguments import parse_date_option, reject_options
 
-if TYPE_CHECKING:
-    from formateur.editing.match_list import MatchList
+SERVICE = re.compile(r"(?i)^(news|wikidata|wikipedia)$|://|wikipedia\.org/")  # and no file
 
 
 def update(
@@ -36,8 +30,8 @@ def update(
             metavar="SOURCE",
             help=(
                 "wikidata (who governs), an election's address in Wikipedia, "
-                "polls (each country's source; or dawum, swedishpolls), or your own .csv. "
-                "Any table of an election's result, as .csv or from Excel. "
+                "polls (each country's source; or dawum, swedishpolls). "
+                "A table of a result, of polls or of governments, as .csv or from Excel. "
                 "populist (The PopuList's far-right and populist parties, for list), or its file. "
                 "news puts newer reports into the inbox, and changes no fact. "
                 "A whole record: a site's address, its .zip, or record (the last address); "
@@ -73,9 +67,25 @@ def update(
             help=(
                 "Say what a column of polls holds: date, pollster, sample, party, share, seats, "
                 "others, undecided or ignore. It is remembered. "
-                "Of a result: party, seats, 'more seats', ignore, or 'only VALUE'."
+                "Of a result: party, seats, 'more seats', ignore, or 'only VALUE'. "
+                "Of governments: head, since or another of their columns."
             ),
         ),
+    ] = None,
+    sheet: Annotated[
+        str | None, typer.Option("--sheet", metavar="NAME", help="The workbook's sheet to read.")
+    ] = None,
+    block: Annotated[
+        str | None,
+        typer.Option("--block", metavar="NUMBER", help="Which table of a sheet to read, or all."),
+    ] = None,
+    dates: Annotated[
+        Literal["day-first", "month-first"] | None,
+        typer.Option("--dates", help="How a table writes dates such as 03/12/2026."),
+    ] = None,
+    encoding: Annotated[
+        str | None,
+        typer.Option("--encoding", metavar="NAME", help="That of a table, such as cp1257."),
     ] = None,
     pollster: Annotated[
         str | None,
@@ -114,14 +124,15 @@ def update(
     yes: Annotated[bool, typer.Option("--yes", help="Accept every change without asking.")] = False,
 ) -> None:
     """Fetch newer facts, see what they change, keep what you accept."""
-    from formateur.cli.update_common import Consent
+    from formateur.cli.update_common import Consent, TableAnswers
+    from formateur.cli.update_file import update_from_file
     from formateur.cli.update_polls import update_polls
     from formateur.cli.update_populist import is_populist_source, update_populist
     from formateur.cli.update_record import update_record
-    from formateur.cli.update_result import confirm_result, is_result_file, result_day
+    from formateur.cli.update_result import ResultOptions
     from formateur.editing.match_list import parse_choices
-    from formateur.importers.polls.poll_reader import is_poll_source
-    from formateur.importers.polls.poll_table import PollChoices
+    from formateur.importers import choose_importer
+    from formateur.importers.polls.poll_reader import is_poll_service
 
     countries = tuple(places or ())
     fact_options = {
@@ -132,22 +143,19 @@ def update(
     }
     trust_options = {"--key": key, "--unsigned": unsigned, "--anyway": anyway}
     consent = Consent(anyway=anyway, with_discarded=with_discarded, yes=yes)
-    named_parties, roles = parse_choices(parties or ()), parse_choices(columns or (), "--column")
-    is_table = source.lower() != "news" and not (is_populist_source(source) or is_release(source))
-    if is_table and not pollster and is_result_file(source, countries, roles):
+    roles, named = parse_choices(columns or (), "--column"), parse_choices(parties or ())
+    given = TableAnswers(roles, named, pollster or "", sheet, block, dates, encoding)
+    answers = Answers(anyway, yes, replaces, rest, new_lists)
+    result = ResultOptions(parse_date_option(date, "--date"), address, provisional, answers)
+    is_service = is_poll_service(source) or SERVICE.search(source)
+    if not (is_service or is_populist_source(source) or is_release(source)):
         fetching = {"--service": service, "--feed": feeds, "--key": key, "--unsigned": unsigned}
-        reject_options(fetching, "does not go with a table of results; leave it out")
-        consent.reject_with_discarded()
-        situation = result_day(countries, date, consent.ask)
-        matches = confirm_result(Path(source), situation, roles, named_parties, consent)
-        citation = {"url": address, "file": Path(source).name}
-        answers = Answers(anyway, yes, replaces, rest, new_lists)
-        _enter_result(matches, citation, answers, provisional=provisional)
+        reject_options(fetching, "does not go with a file; leave one of them out")
+        update_from_file(Path(source), countries, given, result, consent)
         return
-    result_options = {"--date": date, "--source": address, "--provisional": provisional}
+    result.reject()
     reject_options(
-        {**result_options, "--rest": rest, "--replaces": replaces, "--new-list": new_lists},
-        "goes with one country and a table of its result",
+        {"--sheet": sheet, "--block": block, "--encoding": encoding}, "goes with a table"
     )
     if source.lower() == "news":
         from formateur.cli.update_news import update_news
@@ -167,29 +175,11 @@ def update(
         update_release(source, Trust(key, unsigned, anyway), yes=yes)
         return
     reject_options({"--key": key, "--unsigned": unsigned}, "goes with the archive of a record")
-    if columns or pollster or is_poll_source(source, countries):
-        choices = PollChoices(named_parties, roles, pollster or "", consent.ask)
-        update_polls(countries, source, service, choices, consent)
-    else:
-        update_record(countries, source, service, named_parties, consent)
-
-
-def _enter_result(
-    matches: "MatchList", citation: dict[str, str | None], given: Answers, *, provisional: bool
-) -> None:
-    """Enter the election of some ``matches``; if it is kept, remember those that were stated."""
-    from formateur.editing.add import propose_event
-    from formateur.importers.results.result_entry import election_of
-    from formateur.storage.party_aliases import save_aliases
-
-    situation = matches.matcher.situation
-    answers = {"provisional": provisional or None, "rest": given.rest and given.rest.rest}
-    polity_id, day = situation.polity.id, situation.requested_day or situation.day
-    propose = partial(propose_event, polity_id, day, source=citation, today=today())
-
-    def remember_names() -> None:
-        if aliases := matches.aliases():
-            save_aliases(polity_id, aliases)
-
-    election = election_of(matches).model_copy(update=answers)
-    enter_event(propose, election, given, on_confirmation=remember_names)
+    if is_poll_service(source):
+        update_polls(countries, source, service, given.for_polls(consent), consent)
+        return
+    reject_options(
+        {"--column": columns, "--pollster": pollster, "--dates": dates}, "goes with a table"
+    )
+    importer = choose_importer(source, service, offers_discarded=with_discarded)
+    update_record(countries, importer, named, consent)

@@ -1,13 +1,14 @@
 """What the branches of ``update`` share: the contact, progress, consent, and what is overdue."""
 
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple
+from dataclasses import dataclass, replace
+from typing import Any, NamedTuple
 
 import typer
 
 from formateur.cli.options import confirm, is_interactive, print_text, prompt
 from formateur.editing.change_log import AT_COMMAND_LINE
-from formateur.editing.match_list import Ask
+from formateur.editing.match_list import Ask, parse_choices
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize, format_date
 from formateur.importers.contact import (
@@ -19,6 +20,7 @@ from formateur.importers.contact import (
 )
 from formateur.importers.http import Client
 from formateur.importers.offer_decisions import HOW_TO_RECONSIDER, Statements, remember
+from formateur.importers.polls.poll_table import PollChoices
 from formateur.questions.arguments import reject_options, today
 from formateur.record.catalog.countries import name_polities
 from formateur.report.listings.stale import overdue_items
@@ -40,6 +42,31 @@ class Consent(NamedTuple):
         """Raise `FormateurError` if it is given; for sources whose offers are not remembered."""
         reason = "goes with Wikidata and with fetched polls; leave it out"
         reject_options({"--with-discarded": self.with_discarded}, reason)
+
+
+@dataclass(frozen=True)
+class TableAnswers:
+    """What the options say of a table; ``roles`` are those of ``--column``."""
+
+    roles: Mapping[str, str]
+    parties: Mapping[str, str]
+    pollster: str = ""
+    sheet: str | None = None
+    block: str | None = None
+    dates: str | None = None
+    encoding: str | None = None
+
+    def with_answer(self, option: str, values: tuple[str, ...]) -> "TableAnswers":
+        """Return these answers, and that to an `OpenQuestionError`."""
+        if option == "--column":
+            return replace(self, roles={**self.roles, **parse_choices(values, option)})
+        answer: dict[str, Any] = {option.removeprefix("--"): values[0]}
+        return replace(self, **answer)
+
+    def for_polls(self, consent: Consent) -> PollChoices:
+        """Return them as the readers of polls take them."""
+        named = self.parties, self.roles, self.pollster
+        return PollChoices(*named, consent.ask, dates=self.dates, block=self.block)
 
 
 def print_progress(line: str) -> None:

@@ -1,7 +1,6 @@
 """``formateur update`` for polls: read each source, show what changes, keep what is accepted."""
 
 from collections.abc import Sequence
-from pathlib import Path
 
 import typer
 
@@ -17,27 +16,29 @@ from formateur.errors import FormateurError
 from formateur.importers import check_service
 from formateur.importers.offer_decisions import poll_statements
 from formateur.importers.polls.poll_fetching import PollFetch, polled_polities
-from formateur.importers.polls.poll_reader import (
-    OWN_SOURCE,
-    SERVICES,
-    read_poll_file,
-)
+from formateur.importers.polls.poll_reader import OWN_SOURCE, SERVICES, parse_polls
 from formateur.importers.polls.poll_table import PollChoices
-from formateur.importers.polls.poll_updates import (
-    PollUpdate,
-    credit_lines,
-)
-from formateur.questions.arguments import reject_options, today
+from formateur.importers.polls.poll_updates import PollUpdate, credit_lines
+from formateur.questions.arguments import today
 from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import library_polities, polity_id_of
+from formateur.storage.formats.sheets import Sheet
 from formateur.storage.lookup import find_polity
 from formateur.storage.polities import library_polity
 
 
 def update_polls(
-    places: Sequence[str], source: str, mirror: str | None, choices: PollChoices, consent: Consent
+    places: Sequence[str],
+    source: str,
+    mirror: str | None,
+    choices: PollChoices,
+    consent: Consent,
+    document: str | Sheet | None = None,
 ) -> None:
-    """Import polls for some places, or for all; exit with 1 if a source fails or none is kept."""
+    """Import polls for some places, or for all; exit with 1 if a source fails or none is kept.
+
+    If the ``source`` is a file, ``document`` is its text or its sheet.
+    """
     check_service(mirror)
     polity_ids = [*dict.fromkeys(find_polity(polity_id_of(place)) for place in places)]
     if source.lower() == OWN_SOURCE:
@@ -51,7 +52,14 @@ def update_polls(
         keeps_doubted=consent.anyway,
         offers_discarded=consent.with_discarded,
     )
-    _read(fetch, source, polity_ids, consent)
+    polity_id = polity_ids[0] if len(polity_ids) == 1 else None
+    if document is None:
+        _fetch(fetch, source, polity_ids)
+    else:
+        imported = parse_polls(document, source, polity_id, today(), choices)
+        if not imported.is_fetched:
+            consent.reject_with_discarded()
+        fetch.compare(imported, polity_ids)
     if len(fetch.errors) == 1 and not fetch.compared:
         raise fetch.errors[0]
     _show(fetch)
@@ -92,22 +100,13 @@ def _asks_wikipedia(source: str, polity_ids: Sequence[str]) -> bool:
     return "wikipedia.org/" in source
 
 
-def _read(fetch: PollFetch, source: str, polity_ids: Sequence[str], consent: Consent) -> None:
-    polity_id = polity_ids[0] if len(polity_ids) == 1 else None
+def _fetch(fetch: PollFetch, source: str, polity_ids: Sequence[str]) -> None:
     if source.lower() == OWN_SOURCE:
         fetch.read_own_sources(polity_ids)
     elif source.lower() in SERVICES:
         fetch.read_service(source.lower(), polity_ids)
-    elif "wikipedia.org/" not in source:
-        reject_options(
-            {"--service": fetch.mirror}, "does not go with a file; leave one of them out"
-        )
-        imported = read_poll_file(Path(source), polity_id, today(), fetch.choices)
-        if not imported.is_fetched:
-            consent.reject_with_discarded()
-        fetch.compare(imported, polity_ids)
-    elif polity_id:
-        fetch.read_article(source, polity_id)
+    elif len(polity_ids) == 1:
+        fetch.read_article(source, polity_ids[0])
     else:
         raise FormateurError("name the article's country: formateur update COUNTRY --from ADDRESS")
 

@@ -17,7 +17,7 @@ from formateur.editing.match_list import HOW_TO_CHOOSE
 from formateur.editing.table_rows import UNDATED_COLUMNS, Imported
 from formateur.errors import RecordError
 from formateur.formatting import count
-from formateur.importers import Importer, choose_importer
+from formateur.importers import Importer
 from formateur.importers.offer_decisions import head_statements, remember
 from formateur.importers.row_matching import match_parties
 from formateur.importers.updates import Update, find_updates
@@ -30,11 +30,7 @@ from formateur.storage.party_aliases import save_aliases
 
 
 def update_record(
-    places: Sequence[str],
-    source: str,
-    mirror: str | None,
-    parties: Mapping[str, str],
-    consent: Consent,
+    places: Sequence[str], importer: Importer, parties: Mapping[str, str], consent: Consent
 ) -> None:
     """Import heads or seats for some places, or for all.
 
@@ -42,7 +38,6 @@ def update_record(
     or if there are changes and none is kept.
     """
     codes = [resolve_country(polity_id_of(place)) for place in places]
-    importer = choose_importer(source, mirror, offers_discarded=consent.with_discarded)
     if importer.is_one_table:
         consent.reject_with_discarded()
     client = open_client(asks_wikimedia=bool(importer.service), yes=consent.yes)

@@ -1,90 +1,93 @@
 """``formateur update`` for a table with one election's result: its day, columns and parties."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from pathlib import Path
 
 import typer
 
+from formateur.cli.add_command import Answers, enter_event
 from formateur.cli.options import print_text
-from formateur.cli.update_common import Consent
+from formateur.cli.update_common import Consent, TableAnswers
+from formateur.editing.add import propose_event
 from formateur.editing.match_list import HOW_TO_CHOOSE, Ask, MatchList, parse_choices, require_names
 from formateur.editing.party_matching import PartyMatcher
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
-from formateur.importers.polls.poll_layout import DATE_ROLES, ColumnName, role_of
-from formateur.importers.polls.poll_reader import column_roles, is_poll_source
-from formateur.importers.results.result_cells import MAX_TABLE_BYTES, WORKBOOK_STARTS, read_sheets
-from formateur.importers.results.result_columns import (
-    ONLY,
-    ROLES,
-    NoSeatsError,
-    OpenSelectionError,
-    propose_columns,
+from formateur.importers.results.result_columns import ONLY, NoSeatsError, propose_columns
+from formateur.importers.results.result_entry import (
+    choose_block,
+    choose_sheet,
+    election_of,
+    list_matches,
+    require_known_spelling,
 )
-from formateur.importers.results.result_entry import list_matches, read_sheet
 from formateur.importers.results.result_table import ResultTable
-from formateur.importers.spreadsheet import WESTERN, has_own_layout
-from formateur.polling.poll_vocabulary import ColumnRole
-from formateur.questions.arguments import parse_date_option, today
-from formateur.record.catalog.library import polity_id_of
+from formateur.questions.arguments import parse_date_option, reject_options, today
 from formateur.record.polity import Situation, awaited_election
-from formateur.storage.formats.yaml_reader import read_bytes
-from formateur.storage.lookup import find_polity
+from formateur.storage.formats.sheets import Sheet
+from formateur.storage.party_aliases import save_aliases
 
 COLUMN_QUESTION = "Press Enter if that is right, or say what a column holds, as HEADING=seats"
 COLUMN_HELP = f"A column holds the party, the seats or more seats; or write ignore, or {ONLY}VALUE."
-TOP_ROWS = 5  # in which a sheet's headings are sought; a title may stand above them
 
 
-def is_result_file(source: str, places: Sequence[str], roles: Mapping[str, str]) -> bool:
-    """Return whether ``--from`` names somebody else's table with the result of one place.
+@dataclass
+class ResultOptions:
+    """The options that only a result takes. Its ``day`` is kept once it has been asked for."""
 
-    Raises
-    ------
-    FormateurError
-        If it is a workbook of polls, which are read only from CSV.
-    """
-    path = Path(source)
-    if not path.is_file():
-        return False
-    is_of_result = all(role in ROLES or role.startswith(ONLY) for role in roles.values())
-    if read_bytes(path, 8).startswith(WORKBOOK_STARTS) and path.suffix.lower() != ".csv":
-        # Whoever names the columns of a result knows better than the headings.
-        if not (roles and is_of_result) and _is_workbook_of_polls(path):
-            raise FormateurError(f"{path} seems to have polls; save it as CSV, and give that file")
-        return True
-    if len(places) != 1 or not is_of_result:
-        return False
-    if not is_poll_source(source, places):
-        return not has_own_layout(path)
-    # A list of members may have a day or a "house" too. Polls have both, or no column of parties.
-    found = column_roles(path, places)
-    has_parties = ColumnRole.PARTY in found or "party" in roles.values()
-    return has_parties and not _are_of_polls(found) and ColumnRole.SHARE not in found
+    day: date | None
+    address: str | None
+    is_provisional: bool
+    answers: Answers
+
+    def reject(self) -> None:
+        """Raise `FormateurError` if one is given; for any other source."""
+        given = {
+            "--date": self.day,
+            "--source": self.address,
+            "--provisional": self.is_provisional,
+            "--rest": self.answers.rest,
+            "--replaces": self.answers.replaces,
+            "--new-list": self.answers.new_lists,
+        }
+        reject_options(given, "goes with one country and a table of its result")
 
 
-def _is_workbook_of_polls(path: Path) -> bool:
-    first_sheet = read_sheets(read_bytes(path, MAX_TABLE_BYTES + 1), str(path), WESTERN)[0]
-    for row in first_sheet[:TOP_ROWS]:
-        if _are_of_polls({role_of(ColumnName(cell), {}) for cell in row}):
-            return True
-    return False
-
-
-def _are_of_polls(roles: set[ColumnRole | None]) -> bool:
-    return ColumnRole.POLLSTER in roles and bool(roles & DATE_ROLES)
-
-
-def result_day(places: Sequence[str], written: str | None, ask: Ask | None) -> Situation:
-    """Return the one of the ``places`` on the day of its result, ``written`` or asked for."""
-    if len(places) != 1:
-        raise FormateurError("a workbook is read as one election; name its country before --from")
-    draft = FileDraft.open(find_polity(polity_id_of(places[0])))
-    day = parse_date_option(written, "--date") or _ask_day(draft.on(today()), ask)
+def update_result(
+    sheets: Sequence[Sheet],
+    polity_id: str,
+    given: TableAnswers,
+    options: ResultOptions,
+    consent: Consent,
+) -> None:
+    """Enter the election in one of some sheets; if it is kept, remember the stated names."""
+    consent.reject_with_discarded()
+    draft = FileDraft.open(polity_id)
+    day = options.day = options.day or _ask_day(draft.on(today()), consent.ask)
     if day > today():
         raise FormateurError(f"{day} is still to come; correct the date")
-    return draft.on(day)
+    matcher = PartyMatcher.remembering(draft.on(day))
+    sheet = choose_sheet(sheets, matcher)
+    require_known_spelling(sheet, matcher, given.parties)
+    table = choose_block(sheet, matcher, given.block)
+    if sheet.name:
+        typer.echo(f"The sheet “{sheet.name}” is read.", err=True)
+    matches = _confirm_columns(table, matcher, given.roles, consent.ask)
+    _confirm_parties(matches, given.parties, consent)
+
+    def remember_names() -> None:
+        if aliases := matches.aliases():
+            save_aliases(polity_id, aliases)
+
+    rest = options.answers.rest and options.answers.rest.rest
+    stated = {"provisional": options.is_provisional or None, "rest": rest}
+    election = election_of(matches).model_copy(update=stated)
+    citation = {"url": options.address, "file": Path(sheet.source).name}
+    propose = partial(propose_event, polity_id, day, source=citation, today=today())
+    enter_event(propose, election, options.answers, on_confirmation=remember_names)
 
 
 def _ask_day(latest: Situation, ask: Ask | None) -> date:
@@ -101,34 +104,21 @@ def _ask_day(latest: Situation, ask: Ask | None) -> date:
             typer.echo(str(error), err=True)
 
 
-def confirm_result(
-    path: Path,
-    situation: Situation,
-    roles: Mapping[str, str],
-    parties: Mapping[str, str],
-    consent: Consent,
-) -> MatchList:
-    """Read a table, and return its parties once the user has confirmed them and the columns.
-
-    Where nobody can be asked, it exits with 1 at a doubtful match, unless that is taken ``anyway``.
-    """
-    matcher = PartyMatcher.remembering(situation)
-    table = ResultTable.of(read_sheet(read_bytes(path, MAX_TABLE_BYTES + 1), str(path), matcher))
-    matches = _confirm_columns(table, matcher, roles, consent.ask)
+def _confirm_parties(matches: MatchList, parties: Mapping[str, str], consent: Consent) -> None:
+    """Have the ``matches`` confirmed; if nobody can be asked, exit with 1 at a doubtful one."""
     require_names(parties, [name for item in matches.items for name in item.names])
     matches.apply_choices(parties)
     for note in matches.notes():
         typer.echo(note, err=True)
     if consent.ask:
         matches.confirm(consent.ask)
-        return matches
+        return
     print_text(matches.describe())
     if matches.unmatched or (matches.doubts() and not consent.anyway):
         remedy = "" if matches.unmatched else " If all are right, add --anyway."
         text = f"nothing is written: check the names with a question mark.{remedy} {HOW_TO_CHOOSE}"
         typer.echo(text, err=True)
         raise typer.Exit(1)
-    return matches
 
 
 def _confirm_columns(
@@ -144,8 +134,6 @@ def _confirm_columns(
             raise FormateurError(
                 f'{error}. If it has seats, add --column "HEADING=seats"'
             ) from None
-        except OpenSelectionError as error:
-            raise FormateurError(f'{error}: add --column "HEADING={ONLY}VALUE"') from None
         matches = list_matches(table, columns, matcher)
         typer.echo(table.describe(columns), err=True)
         for row in table.unread_rows(columns):

@@ -14,7 +14,8 @@ from formateur.editing.party_matching import (
     PartyMatcher,
 )
 from formateur.errors import FormateurError, ModelError
-from formateur.formatting import count, fold_text, join_list, make_id
+from formateur.formatting import count, fold_text, format_date, join_list, make_id
+from formateur.record.derived.election_counts import held_elections
 from formateur.record.events import BlocChange, Election, SeatsHeld
 from formateur.record.model.schema import Party, PolicyPosition, split_of
 from formateur.record.polity import Situation
@@ -478,3 +479,23 @@ def new_id(name: str, used: Iterable[str]) -> str:
     """Return an id for a new party or person that is neither used nor reserved."""
     taken = {used_id.replace("_", "-") for used_id in (*used, *RESERVED_IDS)}
     return unique_name(make_id(name).replace("_", "-"), taken).replace("-", "_")
+
+
+def doubt_repeated_result(before: Situation, after: Situation) -> list[str]:
+    """Return an objection if an added result is that of the previous election, seat for seat."""
+    latest, earlier = after.election_count, before.election_count
+    if latest is None or (earlier and (earlier.day, earlier.what) == (latest.day, latest.what)):
+        return []
+    held = held_elections(entry for entry in after.polity.log if entry.day <= after.day)
+    if len(held) < len(("previous", "new")) or not held[-1].result.seats:
+        return []
+    previous, new = held[-2:]
+    if _seats_won(new.result) != _seats_won(previous.result):
+        return []
+    day = format_date(previous.entry.day)
+    return [f"These are the seats of the election of {day}. Is it the right column or table?"]
+
+
+def _seats_won(result: Election) -> dict[str, int]:
+    totals = {party: sum(split_of(won).values()) for party, won in result.seats.items()}
+    return {party: won for party, won in totals.items() if won}

@@ -144,12 +144,14 @@ class MatchList:
         return [item for item in self.items if item.match.holder is None]
 
     def describe(self) -> str:
-        """Return a numbered line for each name; a question mark stands before a doubtful one."""
+        """Return a numbered line for each name; a doubtful one is marked, with the reason."""
         lines = []
         for number, item in enumerate(self.items, 1):
             mark = "?" if item.match.doubt else " "
             party = self.matcher.describe(item.match)
             lines.append(f"{mark} {number:>2}. {item.name} ({item.seats}): {party}")
+            if item.match.doubt:
+                lines.append(f"      {item.match.doubt}")
         return "\n".join(lines)
 
     def doubts(self) -> list[str]:

@@ -14,6 +14,7 @@ Congress Party (Sharadchandra Pawar)". A name that only resembles one always rai
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from difflib import get_close_matches
 from functools import cached_property
 
@@ -22,7 +23,7 @@ from formateur.formatting import fold_text, join_list
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import PartyNames, is_abbreviation, plain_words
+from formateur.record.state.party_names import is_abbreviation, plain_words
 from formateur.storage.party_aliases import NEW_PARTY, find_alias, read_aliases
 from formateur.syntax.name_slots import is_country_word
 from formateur.syntax.seat_words import (
@@ -76,6 +77,11 @@ class PartyMatcher:
     def remembering(cls, situation: Situation) -> "PartyMatcher":
         """Return the matcher that knows what the user has said of the polity's names before."""
         return cls(situation, read_aliases(situation.polity.id))
+
+    @property
+    def day(self) -> date:
+        """The day of the result."""
+        return self.situation.party_names.day
 
     @cached_property
     def parties(self) -> dict[str, Party]:
@@ -133,8 +139,6 @@ class PartyMatcher:
                 return replace(match, doubt=f"The record has no party {match.name!r}")
         if match.doubt or match.holder not in self.parties or self.recall(name, *other_names):
             return match
-        if self._is_informal((name, *other_names), match.holder):
-            return replace(match, doubt=f"{name!r} only resembles a name on record")
         if match.holder not in self.situation.parties:
             return replace(
                 match, doubt=f"{name!r} has no seats in the last parliament, and may be a namesake"
@@ -276,14 +280,6 @@ class PartyMatcher:
             for words in dict.fromkeys(map(plain_words, _names_of(party))):
                 index.setdefault(words, []).append(key)
         return index
-
-    def _is_informal(self, names: Sequence[str], party: str) -> bool:
-        """Return whether ``names`` fit a party only as "Centre" does the Centre Party."""
-        on_record = PartyNames(self.situation, strict=True)
-        if any(on_record.find(name) for name in names):
-            return False
-        is_found = any(party in self._find_loosely(name) for name in names)
-        return is_found and not self.parties[party].independents
 
     def _match_both_names(self, text: str) -> PartyMatch | None:
         """Return the party of a text such as "Telugu Desam - TDP" or "Liberal/Libéral"."""

@@ -5,10 +5,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 
-from formateur.dates import parse_day
 from formateur.editing.party_matching import PartyMatch
 from formateur.errors import Problem
 from formateur.record.catalog.countries import code_of, countries, country, nearest_country
+from formateur.storage.formats.cell_values import parse_last_day
 
 Cells = Mapping[str, str]
 NOT_CALLED = "not yet called"  # likewise, for the seats of an unfinished count
@@ -25,6 +25,7 @@ UNDATED_COLUMNS = (
     "system", "office", "rules", "last_election", "chamber_name", "called", "native", "side",
 )  # fmt: skip
 PAST_DATE_COLUMNS = ("since", "president_since", "as_of", "election", "source_date")
+DATE_COLUMNS = (*PAST_DATE_COLUMNS, "next_election")
 CHOICES = {
     "chamber": ("lower", "upper"),
     "state": ("in office", "acting", "caretaker", "junta", "dissolved"),
@@ -33,7 +34,11 @@ CHOICES = {
 MAX_NAME, MAX_CELL = 200, 2000  # characters
 NAME_COLUMNS = ("head", "president", "party", "president_party", "name", "short")
 # An address, a Wikidata id, a placeholder, or anything without a letter.
-NOT_A_NAME = re.compile(r".*://.*|Q\d+|unknown|none|null|vacant|#?n/a|[\W\d_]+", re.IGNORECASE)
+NOT_A_NAME = re.compile(
+    r".*://.*|Q\d+|[\W\d_]+|#.*|\W*(unknown|no(ne|body| one)|null|nan|vacan(t|cy)|n\W?[an]|x+"
+    r"|t\W?b\W?[acd]|(to be|not( yet)?) \w+|pending|undecided|acting|caretaker|interim)\W*",
+    re.IGNORECASE,
+)
 
 
 @dataclass(frozen=True)
@@ -69,10 +74,7 @@ class Row:
 
     def day(self, column: str) -> date | None:
         """Return the date in a column; None if it is empty, or no day of the calendar."""
-        has_day = len(re.findall(r"\d+", self[column])) > 1 and not re.fullmatch(
-            r"\d{4}-\d\d?", self[column]
-        )
-        return parse_day(self[column], date.min) if has_day else None
+        return parse_last_day(self[column], needs_day=True)
 
     def problem(self, column: str, message: str) -> Problem:
         """Return a problem at one of its cells."""
@@ -104,7 +106,7 @@ class Row:
             return f"{text!r} is no name; write the person's name, or leave the cell empty"
         if column in CHOICES and text not in CHOICES[column]:
             return f"{text!r} is not one of {', '.join(CHOICES[column])}"
-        if column in (*PAST_DATE_COLUMNS, "next_election"):
+        if column in DATE_COLUMNS:
             if not (day := self.day(column)):
                 return f"{text!r} is no day; write it as {today}"
             if day > today and column in PAST_DATE_COLUMNS:

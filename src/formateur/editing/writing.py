@@ -29,6 +29,7 @@ from formateur.editing.change_log import (
     checksum,
     describe_latest_change,
 )
+from formateur.editing.elections import doubt_repeated_result
 from formateur.errors import FormateurError, Problem
 from formateur.formatting import format_date
 from formateur.record.catalog.library import (
@@ -443,6 +444,7 @@ def check_addition(draft: FileDraft, addition: Addition, day: date) -> CheckedAd
     before, after = draft.on(day), extended.on(day)
     if not any("replaces" in event for event in addition.events):  # those are meant to differ
         objections += describe_conflicts(before, after)
+    objections += doubt_repeated_result(before, after)
     return CheckedAddition(extended, before, after, tuple(objections))
 
 

@@ -7,7 +7,6 @@ with the record, so every source gets the same checks. Only this package uses th
 import re
 from collections.abc import Sequence
 from datetime import date
-from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
 from formateur.editing.table_rows import Imported
@@ -61,7 +60,7 @@ def check_service(service: str | None) -> None:
 def choose_importer(
     source: str, service: str | None = None, *, offers_discarded: bool = False
 ) -> Importer:
-    """Return the importer for ``wikidata``, the address of a Wikipedia article, or a file's path.
+    """Return the importer for ``wikidata``, or for the address of a Wikipedia article.
 
     ``service`` replaces the URL that is requested, for example by a mirror. With
     ``offers_discarded``, the editors' earlier decisions on Wikidata's heads do not count.
@@ -69,7 +68,7 @@ def choose_importer(
     Raises
     ------
     FormateurError
-        If the source is another address, or a file comes with a service.
+        If the source is another address.
 
     Examples
     --------
@@ -81,12 +80,6 @@ def choose_importer(
         from formateur.importers.wikidata import WikidataImporter
 
         return WikidataImporter(service, offers_discarded=offers_discarded)
-    if "://" in source or "wikipedia.org/" in source or source.lower() == "wikipedia":
-        from formateur.importers.wikipedia import WikipediaImporter
+    from formateur.importers.wikipedia import WikipediaImporter
 
-        return WikipediaImporter.from_url(source, service)
-    if service:
-        raise FormateurError("--service does not go with a file; leave one of them out")
-    from formateur.importers.spreadsheet import SpreadsheetImporter
-
-    return SpreadsheetImporter(Path(source))
+    return WikipediaImporter.from_url(source, service)

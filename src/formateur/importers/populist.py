@@ -12,10 +12,8 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from formateur.errors import FormateurError, Problem, RecordError, file_error
-from formateur.formatting import printable
 from formateur.importers import MAX_BYTES
 from formateur.importers.http import Client, unreadable_answer
 from formateur.importers.parsing import Limits, ParseError
@@ -30,7 +28,8 @@ from formateur.record.catalog.library import library_polities
 from formateur.record.catalog.party_classes import FIRST_YEAR, Classification, Membership
 from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
-from formateur.storage.formats.csv_reader import read_csv_lines
+from formateur.storage.formats.sheets import read_sheet
+from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.storage.polities import library_polity
 
 EDITION = "4.0"  # that is fetched
@@ -74,18 +73,15 @@ def is_populist_file(path: Path) -> bool:
 def fetch_classification(client: Client, mirror: str | None = None) -> Classification:
     """Download the table from its authors, or from the address ``mirror``, and match it."""
     content = client.get(mirror or ADDRESS).content
-    with TemporaryDirectory() as folder:
-        path = Path(folder, FILE_NAME)
-        path.write_bytes(content)
-        try:
-            listed = client.parser.run(partial(_read_table, path), TABLE_LIMITS)
-        except ParseError as error:
-            raise unreadable_answer(mirror or ADDRESS, error) from None
-        except RecordError:
-            raise FormateurError(
-                "the download is not The PopuList's table; nothing is changed; save it from "
-                f'https://popu-list.org, and then: formateur update --from "{FILE_NAME}"'
-            ) from None
+    try:
+        listed = client.parser.run(partial(_read_table, content, FILE_NAME), TABLE_LIMITS)
+    except ParseError as error:
+        raise unreadable_answer(mirror or ADDRESS, error) from None
+    except RecordError:
+        raise FormateurError(
+            "the download is not The PopuList's table; nothing is changed; save it from "
+            f'https://popu-list.org, and then: formateur update --from "{FILE_NAME}"'
+        ) from None
     return _classify(listed, EDITION)
 
 
@@ -102,7 +98,7 @@ def import_classification(path: Path) -> Classification:
         editions = " or ".join(EDITION_ENDS)
         problem = f"does not name its edition, {editions}; rename it, for example to {FILE_NAME!r}"
         raise file_error(path, problem)
-    return _classify(_read_table(path), edition)
+    return _classify(_read_table(read_bytes(path, MAX_BYTES), str(path)), edition)
 
 
 def _classify(listed: Sequence[ListedParty], edition: str) -> Classification:
@@ -117,9 +113,9 @@ def _classify(listed: Sequence[ListedParty], edition: str) -> Classification:
     return Classification(edition=edition, until=until, countries=countries, parties=parties)
 
 
-def _read_table(path: Path) -> list[ListedParty]:
-    lines, _ = read_csv_lines(path)
-    header = lines.pop(min(lines))
+def _read_table(content: bytes, path: str) -> list[ListedParty]:
+    table = read_sheet(content, path).blocks(NAME_COLUMNS.count)[0]
+    header, lines = table.headings, table.body
     years = [prefix + suffix for prefix in COLUMN_PREFIXES.values() for suffix in YEAR_SUFFIXES]
     if missing := [name for name in (*NAME_COLUMNS, *years) if name not in header]:
         raise file_error(path, f"lacks the columns {', '.join(missing)}; take the authors' file")
@@ -133,8 +129,8 @@ def _read_table(path: Path) -> list[ListedParty]:
         if code is None:
             wrong["country_name"] = "a country"
         for name, expected in wrong.items():
-            message = f"expected {expected}, got {printable(cells[name])!r}; take the authors' file"
-            problems.append(Problem(str(path), number, 1, name, message))
+            message = f"expected {expected}, got {cells[name]!r}; take the authors' file"
+            problems.append(Problem(path, number, 1, name, message))
         if code and not wrong:
             listed.append(_listed_party(code, cells))
     if problems:

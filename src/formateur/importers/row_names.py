@@ -33,6 +33,14 @@ class RowNames:
         person = self.current.period.known_people.get(person_id or "")
         return is_same_person(name, person)
 
+    def unknown(self) -> list[str]:
+        """Return the names of people and parties in the row that the record does not have."""
+        row, people = self.row, self.current.period.known_people
+        names = [row[key] for key in ("head", "president") if not find_person(row[key], people)]
+        if "seats" in row.cells and self._matcher.match(*row.party_names).holder == NEW_PARTY:
+            names += row.party_names
+        return names
+
     def known_parties(self) -> dict[str, Party]:
         """Return the parties of the record and the new ones, by id."""
         new = {party_id: Party.model_validate(data) for party_id, data in self.parties.items()}

@@ -11,8 +11,9 @@ from pathlib import Path
 from textwrap import shorten
 from typing import TYPE_CHECKING
 
-from formateur.errors import FormateurError
+from formateur.errors import FormateurError, RecordError
 from formateur.news.language import UNSPACED
+from formateur.storage.formats.text import decode
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.voting.scalars import parse_date
 
@@ -111,9 +112,10 @@ def parse_article(data: bytes, label: str) -> Article:
         raise FormateurError(
             f"{label} has more than {MAX_BYTES // 1_000_000} MB; give one report, as text"
         )
-    text = _decode(data).replace("\r\n", "\n").strip()
-    if "\0" in text[:4096]:
-        raise FormateurError(f"{label} is no text; save the report as .txt or .html")
+    try:
+        text = decode(data, label)[0].replace("\r\n", "\n").strip()
+    except RecordError:
+        raise FormateurError(f"{label} is no text; save the report as .txt or .html") from None
     if URL.fullmatch(text):
         raise FormateurError(NOT_FETCHED)
     if MHTML_START.match(data):
@@ -146,13 +148,6 @@ def _read_file(path: Path) -> bytes:
     return read_bytes(path, MAX_BYTES + 1)
 
 
-def _decode(data: bytes) -> str:
-    try:
-        return data.decode("utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "utf-8-sig")
-    except UnicodeDecodeError:
-        return data.decode("cp1252", "replace")
-
-
 def _parse_plain_text(text: str) -> Article:
     """Read text or Markdown: the first heading is the title; fields above it say the rest."""
     head = re.match(r"---\n(.*?)\n---\n", text, re.DOTALL)
@@ -174,7 +169,7 @@ def _parse_mhtml(data: bytes) -> Article:
             continue
         page = part.get_payload(decode=True)
         if isinstance(page, bytes):
-            article = _parse_html(_decode(page))
+            article = _parse_html(decode(page, "the page")[0])
             return replace(article, url=article.url or part["Content-Location"])
     return Article("")
 

@@ -6,6 +6,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from formateur.formatting import fold_text
+from formateur.storage.formats.cell_values import COUNT, parse_count, parse_decimal
 
 
 class ColumnRole(StrEnum):
@@ -133,7 +134,7 @@ def parse_figure(cell: str) -> PollFigure | None:
     bare = cell.strip("()") if cell.startswith("(") else re.sub(r" ?\(.*\)$", "", cell)
     if not (match := FIGURE.fullmatch(bare)):
         raise ValueError(cell)
-    return PollFigure(float(match[1].replace(",", ".")), is_percent=bool(match[2]))
+    return PollFigure(parse_decimal(match[1]), is_percent=bool(match[2]))
 
 
 def parse_sample_size(cell: str) -> int | None:
@@ -144,5 +145,5 @@ def parse_sample_size(cell: str) -> int | None:
     >>> [parse_sample_size(cell) for cell in ("1.002", "3,000+", "1200.0", "?")]
     [1002, 3000, 1200, None]
     """
-    match = re.match(r"[^\d-]{0,8}(\d{1,3}(?:[., ']\d{3}){1,2}|\d{1,9})(?![\d.,]*[kK]|\d)", cell)
-    return int(re.sub(r"\D", "", match[1])) or None if match else None
+    match = re.match(rf"[^\d-]{{0,8}}({COUNT})(?![\d.,]*[kK]|\d)", cell)
+    return parse_count(match[1]) or None if match else None

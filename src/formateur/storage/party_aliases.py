@@ -3,16 +3,15 @@
 The file stands apart from the record and holds ids, which are stable, so it outlasts a new library.
 """
 
-import csv
 from collections.abc import Mapping
-from io import StringIO
 from pathlib import Path
 
 from formateur.errors import file_error
 from formateur.record.catalog.library import user_folder
 from formateur.record.state.party_names import name_words
 from formateur.storage.formats.atomic_write import save
-from formateur.storage.formats.csv_reader import read_csv_lines
+from formateur.storage.formats.csv_format import write_csv
+from formateur.storage.formats.sheets import read_sheet
 
 COLUMNS = ["name", "party"]
 NEW_PARTY = "new"  # in place of an id
@@ -28,13 +27,15 @@ def read_aliases(polity_id: str) -> dict[str, str]:
     path = alias_file(polity_id)
     if not path.is_file():
         return {}
-    columns, *rows = read_csv_lines(path)[0].values()
-    if columns != COLUMNS:
-        message = f"begins with {','.join(columns)!r}; make its first line {','.join(COLUMNS)!r}"
-        raise file_error(path, message)
-    if damaged := [",".join(row) for row in rows if len(row) != len(COLUMNS)]:
-        raise file_error(path, f"has the line {damaged[0]!r}; give a name and a party on each")
-    return {name.strip(): party.strip() for name, party in rows}
+    aliases = {}
+    for block in read_sheet(path.read_bytes(), str(path)).blocks(COLUMNS.count):
+        if [*map(str.lower, block.headings[:2])] != COLUMNS:
+            raise file_error(path, f"has no headings; make its first line {','.join(COLUMNS)!r}")
+        for line, row in block.body.items():
+            if len(row) < len(COLUMNS) or any(row[len(block.headings) :]):
+                raise file_error(path, f"needs a name and a party in line {line}")
+            aliases[row[0]] = row[1]
+    return aliases
 
 
 def find_alias(aliases: Mapping[str, str], *names: str) -> str | None:
@@ -58,9 +59,7 @@ def save_aliases(polity_id: str, aliases: Mapping[str, str]) -> None:
     def merged_text() -> str:
         kept = [row for row in read_aliases(polity_id).items() if not find_alias(aliases, row[0])]
         added = [(name, party) for name, party in aliases.items() if party != NEW_PARTY]
-        text = StringIO()
-        csv.writer(text, lineterminator="\n").writerows([COLUMNS, *kept, *added])
-        return text.getvalue()
+        return write_csv([COLUMNS, *kept, *added])
 
     path = alias_file(polity_id)
     path.parent.mkdir(parents=True, exist_ok=True)

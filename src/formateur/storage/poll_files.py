@@ -12,15 +12,22 @@ import csv
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from io import StringIO
 from pathlib import Path
 
-from formateur.errors import Problem, RecordError
+from formateur.errors import OpenQuestionError, Problem, RecordError, file_error
 from formateur.record.catalog.library import LIBRARY, fetched_poll_file, user_poll_file, user_record
 from formateur.record.model.polls import ElectoralList, Poll, PollAverage, list_members
 from formateur.record.polity import Polity
 from formateur.storage.files import load_polity
 from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.cell_values import (
+    find_date_order,
+    parse_count,
+    parse_decimal,
+    parse_last_day,
+)
+from formateur.storage.formats.csv_format import write_csv
+from formateur.storage.formats.sheets import Sheet, parse_sheet, read_sheet
 
 SHIPPED_POLLS = LIBRARY / "polls"
 POLL_COLUMNS = ("date", "pollster", "sample_size", "credit")
@@ -53,7 +60,8 @@ def shipped_polls(polity_id: str) -> list[Poll]:
     >>> shipped_polls("germany")[-1].credit, shipped_polls("iraq")
     ('Data from dawum.de, Open Database License', [])
     """
-    return _read_polls(SHIPPED_POLLS / f"{polity_id}.newest.csv")
+    path = SHIPPED_POLLS / f"{polity_id}.newest.csv"
+    return _parse_polls(parse_sheet(path.read_text("utf-8"), str(path))) if path.is_file() else []
 
 
 def public_source(polity: Polity) -> str | None:
@@ -130,7 +138,7 @@ def own_polls(polity_id: str, first: date = date.min, last: date = date.max) -> 
 
 
 def _read_user_file(path: Path, polity_id: str, first: date, last: date) -> list[Poll]:
-    polls = _read_polls(path, first, last)
+    polls = [poll for poll in _read_polls(path) if first <= poll.published <= last]
     if not (polls and user_record(polity_id).is_file()):
         return polls
     ids = load_polity(polity_id).own_party_ids  # a newer record may have the user's new parties
@@ -207,13 +215,11 @@ def _format_table(
     decimals: int,
 ) -> str:
     parties = sorted({party for _, shares in rows for party in shares})
-    text = StringIO()
-    writer = csv.writer(text, lineterminator="\n")
-    writer.writerow([*columns, *parties])
+    table: list[list[object]] = [[*columns, *parties]]
     for cells, shares in rows:
         figures = {party: f"{round(share, decimals):.12g}" for party, share in shares.items()}
-        writer.writerow([*cells, *map(figures.get, parties)])
-    return text.getvalue()
+        table.append([*cells, *map(figures.get, parties)])
+    return write_csv(table)
 
 
 def _read_averages(polity_id: str, first: date, last: date) -> Iterator[PollAverage]:
@@ -237,43 +243,50 @@ def _read_averages(polity_id: str, first: date, last: date) -> Iterator[PollAver
             )
 
 
-def _read_polls(path: Path, first: date = date.min, last: date = date.max) -> list[Poll]:
+def _read_polls(path: Path) -> list[Poll]:
+    """Return the polls in a file of the user's folder, which a spreadsheet may have saved anew."""
     if not path.is_file():
         return []
     try:
-        header, *rows = csv.reader(path.read_text("utf-8-sig").splitlines())
-    except (ValueError, csv.Error):
-        header = []
-    if tuple(header[: len(POLL_COLUMNS)]) != POLL_COLUMNS:
-        raise _damaged(path, [1])
+        return _parse_polls(read_sheet(path.read_bytes(), str(path)))
+    except OpenQuestionError as error:
+        raise file_error(path, f"{error.question} Write its dates as 2025-02-22") from None
+
+
+def _parse_polls(sheet: Sheet) -> list[Poll]:
     polls, bad_lines = [], []
-    for line, row in enumerate(rows, 2):
-        try:
-            if row and first <= date.fromisoformat(row[0]) <= last:
-                polls.append(_parse_poll(header[len(POLL_COLUMNS) :], row))
-        except ValueError:
-            bad_lines.append(line)
+    order = find_date_order(row[0] for row in sheet.rows.values())
+    for block in sheet.blocks(lambda cell: cell.lower() in POLL_COLUMNS):
+        headings = [*map(str.lower, block.headings)]
+        if tuple(headings[: len(POLL_COLUMNS)]) != POLL_COLUMNS:
+            raise _damaged(sheet, [min(block.rows)])
+        for line, row in block.body.items():
+            try:
+                polls.append(_parse_poll(headings, row if block.fits(row) else [], order))
+            except ValueError:
+                bad_lines.append(line)
     if bad_lines:
-        raise _damaged(path, bad_lines)
+        raise _damaged(sheet, bad_lines)
     return polls
 
 
-def _parse_poll(parties: Sequence[str], row: Sequence[str]) -> Poll:
-    published, pollster, size, credit, *cells = row
-    shares = _parse_shares(parties, cells)
+def _parse_poll(headings: Sequence[str], row: Sequence[str], order: str) -> Poll:
+    published, pollster, size, credit, *cells = row[: len(headings)]
+    day = parse_last_day(published, order, needs_day=True)
+    if day is None or (size and parse_count(size) is None):
+        raise ValueError(row)
+    shares = _parse_shares(headings[len(POLL_COLUMNS) :], cells)
     shares = {ElectoralList.from_id(key).id: share for key, share in shares.items()}
-    poll = Poll(
-        date.fromisoformat(published), pollster, shares, int(size) if size else None, credit
-    )
+    poll = Poll(day, pollster, shares, parse_count(size), credit)
     if faults := poll.faults():
         raise ValueError(faults)
     return poll
 
 
 def _parse_shares(parties: Sequence[str], cells: Sequence[str]) -> dict[str, float]:
-    return {party: float(cell) for party, cell in zip(parties, cells, strict=True) if cell}
+    return {party: parse_decimal(cell) for party, cell in zip(parties, cells, strict=True) if cell}
 
 
-def _damaged(path: Path, lines: Iterable[int]) -> RecordError:
+def _damaged(sheet: Sheet, lines: Iterable[int]) -> RecordError:
     message = "is not as formateur update writes it; mend it, or delete the file and import again"
-    return RecordError(Problem(str(path), line, 1, "row", message) for line in lines)
+    return RecordError(Problem(sheet.source, line, 1, "row", message) for line in lines)

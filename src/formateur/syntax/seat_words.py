@@ -9,7 +9,7 @@ UNHELD = (VACANT, NOT_CALLED)
 INDEPENDENT, TOTAL = "independent", "total"
 # Patterns for the whole of a name, in lower case and without accents and punctuation.
 SEAT_WORDS = {
-    VACANT: r"vacan(t[es]*|c(y|ies))|vakant|unfilled",
+    VACANT: r"vacan(t[es]*|c(y|ies))|vakant|unfilled|(\w+ )?(postponed|countermanded)",
     NOT_CALLED: (
         r"(not( yet)?|(yet |still )?to be) (called|declared|decided|counted|determined|known)"
         r"|un(called|declared|decided|counted|determined)|(yet |still )?to (declare|come)|tb[cd]"

@@ -1,20 +1,16 @@
 """The layout of a table of polls: which column holds what, and which rows make one poll."""
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import takewhile
-from pathlib import Path
 from textwrap import shorten
 from typing import NamedTuple
 
 from formateur.errors import RecordError, file_error
-from formateur.formatting import join_list, printable
+from formateur.formatting import join_list
 from formateur.polling.poll_vocabulary import ColumnRole, match_role
-from formateur.storage.formats.csv_reader import read_csv_lines
+from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import find_alias
 
-FOOTNOTE = re.compile(r"\[\w{1,3}\]")  # in a table that was copied from Wikipedia
 ROLE_PREFIX = "column:"  # among a user's aliases, before a role
 MAX_LISTED = 160  # characters of headings, in a message
 DATE_ROLES = frozenset((ColumnRole.DATE, ColumnRole.FIELDWORK))
@@ -49,6 +45,8 @@ class PollTable:
         The cells by the number of their line; none for a row whose cells do not fit the columns.
     year
         Of dates that give none.
+    guessed_encoding
+        As of a `Sheet`.
     """
 
     source: str
@@ -57,6 +55,7 @@ class PollTable:
     year: int | None = None
     is_in_seats: bool = False
     credit: str = ""
+    guessed_encoding: str = ""
 
 
 @dataclass
@@ -78,37 +77,23 @@ class PollRow:
         return is_long or self.table.is_in_seats or self[ColumnRole.UNIT].lower() in ("seats", "s%")
 
 
-def read_csv_table(path: Path, code_page: str) -> PollTable:
-    """Return a CSV file as a table; ``code_page`` is used if it is not in Unicode.
-
-    Raises
-    ------
-    RecordError
-        If it is empty, or no table.
-    """
-    lines, is_unicode = read_csv_lines(path)
-
-    def clean(cell: str) -> str:
-        text = cell if is_unicode else cell.encode("latin-1").decode(code_page, "replace")
-        return printable(FOOTNOTE.sub("", text))
-
-    for number in [*takewhile(lambda number: len(lines[number]) == 1, [*lines][:-1])]:
-        del lines[number]  # a title
-    first, *labels = map(clean, lines.pop(min(lines)))
-    while labels and not labels[-1]:
-        labels.pop()
+def poll_table(block: Sheet) -> PollTable:
+    """Return one of a sheet's blocks as a table of polls."""
+    first, *labels = block.headings
     # A first column without a name only numbers the rows.
     columns = [ColumnName(first)]
     columns += [ColumnName(label or f"column {number}") for number, label in enumerate(labels, 2)]
     rows = {}
-    for number, line in lines.items():
-        if sorted(repeated := [ColumnName(clean(cell)) for cell in line]) == sorted(columns):
-            columns = repeated  # a second table was pasted below, perhaps in another order
-            continue
-        fits = len(line) >= len(columns) and not "".join(line[len(columns) :]).strip()
-        cells = zip(line if fits else (), columns, strict=False)
-        rows[number] = [PollCell(clean(cell), (column,)) for cell, column in cells]
-    return PollTable(str(path), columns, rows)
+    for line, row in block.body.items():
+        cells = zip(row if block.fits(row) else (), columns, strict=False)
+        rows[line] = [PollCell(cell, (column,)) for cell, column in cells]
+    return PollTable(block.source, columns, rows, guessed_encoding=block.guessed_encoding)
+
+
+def heading_role(heading: str, aliases: Mapping[str, str]) -> ColumnRole | None:
+    """Return the role of a ``heading`` by which a table can be recognised; else None."""
+    role = role_of(ColumnName(heading), aliases)
+    return None if role is ColumnRole.IGNORE else role
 
 
 def role_of(column: ColumnName, aliases: Mapping[str, str]) -> ColumnRole | None:

@@ -1,22 +1,19 @@
 """Reading polls from a service or a file, whose format is recognised by its content."""
 
-import csv
 import json
 import re
-from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
-from io import StringIO
-from itertools import islice
+from itertools import islice, zip_longest
 from pathlib import Path
 
-from formateur.errors import FormateurError, file_error
+from formateur.errors import FormateurError, RecordError, file_error
 from formateur.importers import MAX_BYTES
 from formateur.importers.http import Client, unexpected_answer, unreadable_answer
 from formateur.importers.parsing import Limits, ParseError, Parser
-from formateur.importers.polls.poll_layout import DATE_ROLES, read_csv_table, role_of
+from formateur.importers.polls.poll_layout import heading_role, poll_table
 from formateur.importers.polls.poll_sources import (
     DAWUM_COLUMNS,
     SWEDISH_COLUMNS,
@@ -26,21 +23,15 @@ from formateur.importers.polls.poll_sources import (
     parse_swedish_polls,
 )
 from formateur.importers.polls.poll_table import PollChoices, read_poll_tables
-from formateur.importers.spreadsheet import (
-    CENTRAL,
-    CENTRAL_EUROPE,
-    WESTERN,
-)
-from formateur.polling.poll_vocabulary import ColumnRole
-from formateur.record.catalog.library import polity_id_of
+from formateur.importers.tables import ALL_BLOCKS, WORKBOOK_STARTS, choose_part, open_table
 from formateur.record.model.polls import Poll
+from formateur.storage.formats.sheets import Sheet, parse_sheet
+from formateur.storage.formats.text import decode
 from formateur.storage.formats.yaml_reader import read_bytes
-from formateur.storage.lookup import find_polity
 from formateur.storage.party_aliases import read_aliases
-from formateur.storage.polities import library_polity
 
 OWN_SOURCE = "polls"  # stands for each polity's own source
-FORMATS = "polls are read from CSV, from Wikipedia's wikitext, and from the JSON of dawum.de"
+FORMATS = "polls are read from CSV, workbooks, Wikipedia's wikitext, and the JSON of dawum.de"
 JSON_START = re.compile(r"\s*(\{(?![{|])|\[(?!\[))")
 WIKITEXT = re.compile(r"^\{[{|]", re.MULTILINE)
 POLL_ARTICLE = re.compile(r"(?i)wikipedia\.org/.*polling")
@@ -70,52 +61,32 @@ def fetch_polls(client: Client, service: str, today: date) -> ImportedPolls:
 
 
 def _parse_download(content: bytes, today: date) -> ImportedPolls | None:
-    with suppress(ValueError):
-        return _parse_public(content, today)
+    with suppress(ValueError, RecursionError, RecordError):
+        text = decode(content, "it")[0]
+        if JSON_START.match(text):
+            return parse_dawum(json.loads(text), today)
+        return _parse_public(parse_sheet(text, "it"), today)
     return None
 
 
-def is_poll_source(source: str, places: Sequence[str] = ()) -> bool:
-    """Return whether ``update --from`` names polls, and not governments or seats.
-
-    The columns that the user has named for the first of ``places`` count.
-    False for a pipe, because it could not be read a second time.
-
-    Raises
-    ------
-    RecordError
-        If it is a file, but neither JSON, nor wikitext, nor a table.
+def is_poll_service(source: str) -> bool:
+    """Return whether ``update --from`` names a service or an article with polls.
 
     Examples
     --------
-    >>> is_poll_source("Dawum"), is_poll_source("wikidata")
+    >>> is_poll_service("Dawum"), is_poll_service("wikidata")
     (True, False)
     """
-    path = Path(source)
-    if source.lower() in (*SERVICES, OWN_SOURCE) or POLL_ARTICLE.search(source):
-        return True
-    if source.lower() == "wikidata" or "://" in source or not path.is_file():
-        return False
-    if _is_json_or_wikitext(path):
-        return True
-    roles = column_roles(path, places)
-    if ColumnRole.POLLSTER in roles:
-        return True
-    headings = {name.label.lower() for name in read_csv_table(path, WESTERN).columns}
-    return bool(roles & DATE_ROLES) and headings.isdisjoint(("seats", "head", "president"))
+    return source.lower() in (*SERVICES, OWN_SOURCE) or bool(POLL_ARTICLE.search(source))
 
 
-def column_roles(path: Path, places: Sequence[str]) -> set[ColumnRole | None]:
-    """Return what a file's columns would hold if it were of polls; none unless it is CSV."""
-    if _is_json_or_wikitext(path):
-        return set()
-    aliases = read_aliases(find_polity(polity_id_of(places[0]))) if places else {}
-    return {role_of(column, aliases) for column in read_csv_table(path, WESTERN).columns}
-
-
-def _is_json_or_wikitext(path: Path) -> bool:
-    text = read_bytes(path, MAX_BYTES).decode("utf-8-sig", "replace")
-    return bool(JSON_START.match(text) or WIKITEXT.search(text))
+def open_file(path: Path, encoding: str | None = None) -> str | list[Sheet]:
+    """Return the text of a file of JSON or wikitext, or else its sheets; raise as `open_table`."""
+    content = read_bytes(path, MAX_BYTES)
+    text = "" if content.startswith(WORKBOOK_STARTS) else decode(content, path, encoding)[0]
+    if JSON_START.match(text) or WIKITEXT.search(text):
+        return text
+    return open_table(content, str(path), encoding)
 
 
 def read_polls(
@@ -126,7 +97,7 @@ def read_polls(
     Parameters
     ----------
     path
-        CSV or wikitext, with a date, a pollster, and a column or a row for each party.
+        A table or wikitext with a date, a pollster, and a column or a row for each party.
     polity_id
         Only this polity's polls are returned. It is needed for a table that names no polity.
     today
@@ -136,7 +107,7 @@ def read_polls(
     -------
     dict
         The polls by polity id, oldest first, with shares in per cent. Rows that cannot be used
-        are left out; `read_poll_file` also gives the reasons.
+        are left out; `parse_polls` also gives the reasons.
 
     Raises
     ------
@@ -152,27 +123,42 @@ def read_polls(
     >>> sorted(polls["sweden"][-1].shares)
     ['c', 'kd', 'l', 'm', 'mp', 's', 'sd', 'v']
     """
-    polls = read_poll_file(path, polity_id, today or date.today(), PollChoices()).polls  # noqa: DTZ011
+    content, today = open_file(path), today or date.today()  # noqa: DTZ011
+    document = content if isinstance(content, str) else content[0]
+    polls = parse_polls(document, str(path), polity_id, today, PollChoices()).polls
     return {name: polls[name] for name in polls if polity_id in (None, name)}
 
 
-def read_poll_file(
-    path: Path, polity_id: str | None, today: date, choices: PollChoices
+def parse_polls(
+    document: str | Sheet, source: str, polity_id: str | None, today: date, choices: PollChoices
 ) -> ImportedPolls:
-    """Return all polls in a file, and what was skipped; otherwise like `read_polls`."""
-    content = read_bytes(path, MAX_BYTES)
-    try:
-        imported = _parse_public(content, today)
-    except ValueError:
-        raise file_error(path, f"is damaged, or in another format; {FORMATS}") from None
-    if imported:
-        choices.require_none()
-        return require_polls(imported, str(path))
-    if WIKITEXT.search(text := content.decode("utf-8-sig", "replace")):
-        return WikitextPolls(text, str(path), polity_id, today).read(Parser(), choices)
-    is_central = polity_id and library_polity(polity_id).file.code in CENTRAL_EUROPE
-    tables = [read_csv_table(path, CENTRAL if is_central else WESTERN)]
-    return require_polls(read_poll_tables(tables, polity_id, today, choices), str(path))
+    """Return all polls in a sheet or text from `open_file`, and what was skipped."""
+    if isinstance(document, Sheet):
+        if not (imported := _parse_public(document, today)):
+            tables = [*map(poll_table, _choose_blocks(document, polity_id, choices))]
+            return require_polls(read_poll_tables(tables, polity_id, today, choices), source)
+    elif JSON_START.match(document):
+        try:
+            imported = parse_dawum(json.loads(document), today)
+        except (ValueError, RecursionError):
+            raise file_error(source, f"is damaged, or in another format; {FORMATS}") from None
+    else:
+        return WikitextPolls(document, source, polity_id, today).read(Parser(), choices)
+    choices.require_none()
+    return require_polls(imported, source)
+
+
+def _choose_blocks(sheet: Sheet, polity_id: str | None, choices: PollChoices) -> list[Sheet]:
+    """Return the blocks to read. One with a title of its own may be of a region, or of a group."""
+    aliases = {**(read_aliases(polity_id) if polity_id else {}), **choices.role_aliases}
+    blocks = sheet.blocks(partial(heading_role, aliases=aliases))
+    if not (choices.block or any(block.name for block in blocks[1:])):
+        return blocks
+    parts = {}
+    for number, block in enumerate(blocks, 1):
+        parts[str(number)] = f"{block.name or 'The polls'}, from line {min(block.rows)}"
+    key = choose_part("--block", {**parts, ALL_BLOCKS: "All of them"}, choices.block)
+    return blocks if key == ALL_BLOCKS else [blocks[int(key) - 1]]
 
 
 class _UnansweredError(FormateurError):
@@ -245,17 +231,12 @@ def require_polls(imported: ImportedPolls, source: str) -> ImportedPolls:
     return imported
 
 
-def _parse_public(content: bytes, today: date) -> ImportedPolls | None:
-    """Return the polls of a public source; None for another format, ``ValueError`` if damaged."""
-    text = content.decode("utf-8-sig", "replace").lstrip()
-    columns = text.partition("\n")[0].strip().replace('"', "").split(",")
-    try:
-        if JSON_START.match(text):
-            return parse_dawum(json.loads(text), today)
-        if set(SWEDISH_COLUMNS) <= set(columns):
-            return parse_swedish_polls(csv.DictReader(StringIO(text, newline="")), today)
-        if tuple(columns[: len(DAWUM_COLUMNS)]) == DAWUM_COLUMNS:
-            return parse_dawum_table(csv.DictReader(StringIO(text, newline=""), restval=""), today)
-    except (csv.Error, RecursionError) as error:
-        raise ValueError(error) from error
+def _parse_public(sheet: Sheet, today: date) -> ImportedPolls | None:
+    """Return the polls in the table of a public source; None for any other table."""
+    columns = sheet.headings
+    rows = (dict(zip_longest(columns, row, fillvalue="")) for row in sheet.body.values())
+    if set(SWEDISH_COLUMNS) <= set(columns):
+        return parse_swedish_polls(rows, today)
+    if tuple(columns[: len(DAWUM_COLUMNS)]) == DAWUM_COLUMNS:
+        return parse_dawum_table(rows, today)
     return None

@@ -18,6 +18,7 @@ from formateur.polling.list_names import union_id
 from formateur.polling.vote_shares import UnusablePollError
 from formateur.record.model.polls import Poll
 from formateur.record.model.schema import Party
+from formateur.storage.formats.cell_values import parse_decimal
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import DAWUM_CREDIT, SWEDISH_POLLS_CREDIT
 
@@ -214,7 +215,9 @@ def _is_missing(cell: object) -> bool:
 def _poll(
     published: date, pollster: str, shares: Mapping[str, Any], size: Any, credit: str
 ) -> Poll:
-    figures = {party: float(share) for party, share in shares.items() if not _is_missing(share)}
+    figures = {
+        key: parse_decimal(str(cell)) for key, cell in shares.items() if not _is_missing(cell)
+    }
     sample_size = None if _is_missing(size) else int(float(size)) or None
     name = printable(RENAMED_POLLSTERS.get(pollster, pollster))
     return Poll(published, name, figures, sample_size, credit)

@@ -14,8 +14,8 @@ from formateur.editing.match_list import ALL_UNKNOWN, Ask
 from formateur.errors import FormateurError, file_error, suggest
 from formateur.formatting import capitalize, count, join_list
 from formateur.importers.polls.poll_columns import ListColumns
-from formateur.importers.polls.poll_dates import is_month_first, last_day_of
 from formateur.importers.polls.poll_layout import (
+    DATE_ROLES,
     REPEATABLE_ROLES,
     ROLE_PREFIX,
     ColumnName,
@@ -30,16 +30,20 @@ from formateur.importers.polls.poll_sources import (
     require_possible_day,
     require_short_texts,
 )
+from formateur.importers.tables import require_spelling
 from formateur.polling.list_names import ListNames, describe_shortened
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, parse_sample_size
 from formateur.polling.vote_shares import Conversion, UnusablePollError
 from formateur.record.model.polls import Poll
 from formateur.storage.files import load_polity
+from formateur.storage.formats.cell_values import find_date_order, parse_last_day
 from formateur.storage.lookup import find_polity
 from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias, read_aliases
+from formateur.storage.poll_files import shipped_polls, user_polls
 from formateur.storage.succession import elections_of
 
 NOTABLE_REST = 9  # per cent
+MIN_SAMPLE = 50  # a smaller one is a slip, as when a spreadsheet makes 1 of "1.000"
 MAX_UNNAMED = 6  # per cent of unknown lists near a seat that an unattended run counts as others
 CURRENT = timedelta(days=30)  # before a table's newest poll; older ones raise no question
 NATIONAL_SCOPES = (
@@ -77,6 +81,8 @@ class PollChoices:
         Settles a name that is not known, which otherwise is an error.
     is_unattended
         Nobody can be asked, and an unknown list is to stop only the polls in which it is large.
+    dates, block
+        The answers to `find_date_order`, and to the question which block is read.
     """
 
     parties: Mapping[str, str] = field(default_factory=dict)
@@ -84,6 +90,8 @@ class PollChoices:
     pollster: str = ""
     ask: Ask | None = None
     is_unattended: bool = False
+    dates: str | None = None
+    block: str | None = None
 
     def require_none(self) -> None:
         """Raise `FormateurError` if there are any, for a source whose columns are fixed."""
@@ -117,7 +125,9 @@ def read_poll_tables(
         remedy = f"name one place: formateur update Sweden --from {tables[0].source}"
         raise file_error(tables[0].source, f"has no column 'polity'; add it, or {remedy}")
     imported = ImportedPolls()
-    for name, dated in _date_rows(rows, polity_id, today, imported).items():
+    cells = (row[role] for row in rows for role in sorted(DATE_ROLES))
+    order = find_date_order(cells, choices.dates)
+    for name, dated in _date_rows(rows, polity_id, today, order, imported).items():
         _PolityReader(name, choices, imported).read(dated)
     return imported
 
@@ -138,21 +148,18 @@ class _DatedRow(NamedTuple):
 
 
 def _date_rows(
-    rows: Sequence[PollRow], polity_id: str | None, today: date, imported: ImportedPolls
+    rows: Sequence[PollRow], polity_id: str | None, today: date, order: str, imported: ImportedPolls
 ) -> dict[str, list[_DatedRow]]:
     """Return by polity the rows that are national polls with a date, and skip the others."""
-    month_first = is_month_first(map(_date_cell, rows))
-    if month_first is None:
-        imported.notes.append("Dates such as 1/2/2025 are read with the day first.")
     if any(row[ColumnRole.FIELDWORK] and not row[ColumnRole.DATE] for row in rows):
         imported.notes.append("Polls without a day of publication are dated to their last day.")
     dated: dict[str, list[_DatedRow]] = {}
     for row in rows:
         try:
             _require_poll(row)
-            day = last_day_of(_date_cell(row), row.table.year, month_first=bool(month_first))
+            day = _day_of(row, order)
             require_possible_day(day, today)
-            _require_fieldwork_before(day, row, month_first=bool(month_first))
+            _require_fieldwork_before(day, row, order)
             name = _polity_of_row(row, polity_id)
         except UnusablePollError as error:
             imported.skip(polity_id or "", error, row.line)
@@ -161,17 +168,18 @@ def _date_rows(
     return dated
 
 
-def _date_cell(row: PollRow) -> str:
+def _day_of(row: PollRow, order: str) -> date:
     published = row[ColumnRole.DATE]
-    return row[ColumnRole.FIELDWORK] if NOT_REPORTED.fullmatch(published) else published
+    cell = row[ColumnRole.FIELDWORK] if NOT_REPORTED.fullmatch(published) else published
+    if day := parse_last_day(cell, order, row.table.year):
+        return day
+    detail = f"{cell[:40]!r} is no date with a year; write it as 2025-02-22"
+    raise UnusablePollError("without a date", detail)
 
 
-def _require_fieldwork_before(published: date, row: PollRow, *, month_first: bool) -> None:
-    try:
-        ended = last_day_of(row[ColumnRole.FIELDWORK], month_first=month_first)
-    except UnusablePollError:
-        return  # the day of publication is enough
-    if ended.replace(day=1) > published:  # the cell may give only a month
+def _require_fieldwork_before(published: date, row: PollRow, order: str) -> None:
+    ended = parse_last_day(row[ColumnRole.FIELDWORK], order)
+    if ended and ended.replace(day=1) > published:  # the cell may give only a month
         detail = f"published on {published}, with interviews until {ended}; correct one of them"
         raise UnusablePollError("published before its interviews ended", detail)
 
@@ -227,6 +235,7 @@ class _PolityReader:
             term = [*group]
             names = self._names_on(term[0].day)
             if term[0] is rows[0]:
+                self._require_spelling([item.row for item in rows], names)
                 self._apply_choices(figure_columns(item.row for item in rows), names)
                 self._settle_unknown(term, names)
             columns = ListColumns.of([item.row for item in term], names)
@@ -243,6 +252,15 @@ class _PolityReader:
     def _names_on(self, day: date) -> ListNames:
         situation = self.polity.on(max(day, self.polity.begins))
         return ListNames(situation, self.aliases, self.new_parties, self.shortened)
+
+    def _require_spelling(self, rows: Sequence[PollRow], names: ListNames) -> None:
+        if not (guessed_encoding := rows[0].table.guessed_encoding):
+            return
+        polls = *shipped_polls(self.polity.id), *user_polls(self.polity.id)
+        known = {self.choices.pollster, *self.choices.parties, *(poll.pollster for poll in polls)}
+        found = [column.label for column in ListColumns.of(rows, names).large_unknown(rows)]
+        found += [row[ColumnRole.POLLSTER] for row in rows]
+        require_spelling((name for name in found if name not in known), guessed_encoding)
 
     def _apply_choices(self, columns: Sequence[ColumnName], names: ListNames) -> None:
         answers = [(column, find_alias(self.choices.parties, *column)) for column in columns]
@@ -310,6 +328,9 @@ class _PolityReader:
             detail = f"say what {next(iter(large)).label!r} is with --party"
             raise UnusablePollError("with an unknown party that may win seats", detail)
         size, credit = parse_sample_size(row[ColumnRole.SAMPLE]), row[ColumnRole.CREDIT]
+        if size and size < MIN_SAMPLE:
+            detail = f"{row[ColumnRole.SAMPLE]!r} is too few; write all its digits"
+            raise UnusablePollError("with an impossible sample", detail)
         poll = Poll(day, row[ColumnRole.POLLSTER], shares, size, credit or row.table.credit)
         require_short_texts(poll)
         if faults := poll.faults():

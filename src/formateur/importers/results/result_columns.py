@@ -1,71 +1,63 @@
-"""Which columns of a table hold the parties and their seats: a proposal for the user to confirm.
+"""Which columns of a table hold the parties and their seats.
 
-Headings come in any language, so the cells decide first. The parties are in the column with most
-names on record. The seats are what adds up to the chamber: a column of numbers, two of them
-or the rows themselves; of the whole table or only of the elected, of one year or of the whole
-country. Which rows count is never guessed, since the first on each ballot fill a chamber too.
+The parties are in the column with most names on record. The seats are in a column of numbers, in
+two together, or are the rows themselves. Where several could be the result, only their headings
+decide: on election night it is the last result that fills the chamber, and not the running count.
 
 >>> import formateur as fm
->>> matcher = PartyMatcher(fm.load("Austria").on("2020-06-01"))
->>> rows = [["1", "ÖVP", "900", "80", "100"], ["2", "SPÖ", "700", "75", "83"]]
->>> propose_columns(ResultTable(["", "", "", "", ""], rows), matcher)
-ResultColumns(party=1, seats=4, only=None, more_seats=None)
+>>> matcher = PartyMatcher(fm.load("Austria").on("2019-09-29"))
+>>> rows = [["ÖVP", "100", "40"], ["SPÖ", "83", "25"]]
+>>> propose_columns(ResultTable(["Party", "Seats 2017", "Seats 2019"], rows), matcher)
+ResultColumns(party=0, seats=2, only=None, more_seats=None)
+>>> propose_columns(ResultTable(["Party", "A", "B"], rows), matcher)
+Traceback (most recent call last):
+formateur.errors.OpenQuestionError: The headings do not say where the result is. Which is it?
+  “A”, with ÖVP 100, SPÖ 83: --column "A=seats"
+  “B”, with ÖVP 40, SPÖ 25: --column "B=seats"
 """
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain, combinations
-from typing import NamedTuple
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain
 
 from formateur.editing.elections import elected_chamber
 from formateur.editing.party_matching import PartyMatcher
-from formateur.errors import FormateurError, suggest
-from formateur.formatting import fold_text, join_list
-from formateur.importers.results.result_cells import Sheet
+from formateur.errors import Choice, FormateurError, OpenQuestionError, suggest
+from formateur.importers.results.result_headings import (
+    NO_SEAT_HEADING,
+    NOT_WON_HEADING,
+    OTHER_PARTY_HEADING,
+    PARTY_HEADING,
+    SEAT_HEADING,
+    TOTAL_HEADING,
+    VOTE_HEADING,
+    WINNER_HEADING,
+    heading_words,
+    without_other_years,
+)
+from formateur.importers.results.result_rows import (
+    TOLERANCE,
+    fits,
+    rests_on_bare_mark,
+    select_rows,
+    selectable_values,
+)
 from formateur.importers.results.result_table import (
     YEAR,
     ResultColumns,
     ResultTable,
-    find_total,
     is_number,
     parse_seats,
-    transposed,
 )
 from formateur.storage.party_aliases import find_alias
-from formateur.syntax.name_slots import MAX_NAME_WORDS
-from formateur.syntax.seat_words import INDEPENDENT, TOTAL, match_seat_word
 
-# Patterns for a part of a heading, in lower case and without accents.
-PARTY_HEADING = re.compile(
-    r"part(y|ei|i|ij)|\blist|group|grup|fra[ck]ti|caucus|affiliation|stran[ak]|erakond|puolue"
-    r"|komitet|nuance|candidatura|парти|κομμα|党|정당|מפלגה|حزب"
-)
-OTHER_PARTY_HEADING = re.compile(r"second|runner|trailing|loser|previous|former|incumbent|sitting")
-WINNER_HEADING = re.compile(r"winn|first|leading|elected")
-SEAT_HEADING = re.compile(
-    r"seat|\bwon\b|\bmps\b|members|elected|manda[at]|sitze|zetel|siege|\belus\b|escan|seggi|eletti"
-    r"|d[ei]put|eleit|paik[ak]|kohad|kohti|kresl|vekil|kursi|мандат|мест|εδρ|議席|의석|מנדט|مقاعد"
-)
-VOTE_HEADING = re.compile(
-    r"vot[eoi]|ballot(?! ?(order|pos|n[ou]))"
-    r"|stimm|stemm|voix|suffrag|rost|g.os|hlas|szavaz|aani|haal|голос|ψηφ|票|קולות"
-)
-NO_SEAT_HEADING = re.compile(
-    r"%|\+|±|per ?cent|pro[zc]ent|share|change|diff|gain|los[st]|prev|before|\blast\b|vorperiode"
-    r"|outgoing|dissolution|contested|candidates|\b(id|nr|no|code|rank)\b"
-)
-NOT_WON_HEADING = re.compile(r"lead|ahead|project|forecast")
-# Patterns for a whole cell. A mark says no more than its heading does.
-WON = re.compile(r"won|win|winner|elected|elue?|gewahlt|eleit[oa]|elect[oa]|elett[oa]|gekozen")
-MARK = re.compile(r"y|yes|true|1|x|\*|ja|oui|si|sim|tak")
 ONLY = "only "  # begins the role of a column by which rows are selected
 ROLES = ("party", "seats", "more seats", "ignore")
 NAMES_SAMPLED = 12  # of a column, the most frequent
-MAX_TEXT_COLUMNS, MAX_NUMBER_COLUMNS, MAX_SELECTIONS = 40, 60, 60
-MAX_DIGITS = 12  # of a number of votes
+MAX_TEXT_COLUMNS, MAX_NUMBER_COLUMNS = 40, 60
+BARE_COLUMNS = 3  # in a table of no more, figures without a heading are taken for seats
 MAX_GROWTH = 1.5  # of a chamber; more rows than that are candidates, and not members
-TOLERANCE = 0.1  # of the chamber's size, within which a total is taken to fit it
 
 
 class NoSeatsError(FormateurError):
@@ -73,7 +65,7 @@ class NoSeatsError(FormateurError):
 
     def __init__(self, table: ResultTable, party: int) -> None:
         top = [*table.headings, *chain(*table.rows[:2])]
-        has_votes = any(VOTE_HEADING.search(_words(cell)) for cell in top)
+        has_votes = any(VOTE_HEADING.search(heading_words(cell)) for cell in top)
         found = "has votes, but no seats" if has_votes else "seems to have no seats"
         super().__init__(
             f"the table {found}. An election needs the seats won, not votes: "
@@ -82,87 +74,10 @@ class NoSeatsError(FormateurError):
         self.party = party
 
 
-class OpenSelectionError(FormateurError):
-    """The question which rows count; each of the ``choices`` would fill the chamber."""
-
-    def __init__(self, table: ResultTable, choices: Sequence[ResultColumns]) -> None:
-        selections = filter(None, (columns.only for columns in choices))
-        named = [f"“{table.labels[index]}: {value}”" for index, value in selections]
-        super().__init__(
-            f"the rows with {join_list(named, 'or')} would fill the chamber, but nothing shows "
-            "that they are the result. Say which rows count"
-        )
-        self.choices = choices
-
-
-class _Reading(NamedTuple):
-    """Some ``columns``, the ``total`` of their seats, and whether more than that suggests them.
-
-    ``signs_of_winning`` counts the reasons to take the selected rows for those of the elected.
-    """
-
-    columns: ResultColumns
-    total: int
-    is_likely: bool
-    signs_of_winning: int = 0
-
-
-def choose_sheet(sheets: Sequence[Sheet], matcher: PartyMatcher) -> Sheet:
-    """Return the sheet whose seats fit best; turned, if it has a column for each party."""
-    size = elected_chamber(matcher.situation).whole.members
-    misfits: list[tuple[int, Sheet]] = []
-    for sheet in sheets:
-        turned = transposed(sheet) if len(sheet) <= MAX_NUMBER_COLUMNS else []
-        for candidate in filter(None, (sheet, turned)):
-            table = ResultTable.of(candidate)
-            try:
-                columns = propose_columns(table, matcher)
-            except OpenSelectionError as question:
-                columns = question.choices[0]
-            except NoSeatsError:
-                continue
-            has_parties = share_on_record(table.columns[columns.party], matcher) > 0
-            if candidate is sheet or (has_parties and columns.seats is not None):
-                misfits.append((abs(_total(table, columns) - size), candidate))
-    return (
-        min(misfits, key=lambda misfit: misfit[0])[1]
-        if misfits
-        else _with_parties(sheets[0], matcher)
-    )
-
-
-def _with_parties(sheet: Sheet, matcher: PartyMatcher) -> Sheet:
-    """Return a ``sheet`` with a column of parties, if they stand behind the members' names."""
-    table = ResultTable.of(sheet)
-    for index in text_columns(table):
-        cells = table.columns[index]
-        sample = [_party_behind(cell, matcher) for cell in cells[:NAMES_SAMPLED]]
-        if share_on_record(sample, matcher) * sum(map(bool, sample)) > NAMES_SAMPLED / 2:
-            rows = [[*row, _party_behind(row[index], matcher)] for row in table.rows]
-            return [[*table.labels, f"Party, from {table.labels[index]}"], *rows]
-    return sheet
-
-
-def _party_behind(cell: str, matcher: PartyMatcher) -> str:
-    """Return the party in "Ann Lee (Liberal)" or "Lee, Ann Liberal/Libéral"; else nothing."""
-    if brackets := re.fullmatch(r".+? \((.+)\)", cell):
-        return brackets[1]
-    words = cell.split()[-MAX_NAME_WORDS:]
-    for start in range(1, len(words)):
-        name = " ".join(words[start:])
-        if matcher.is_on_record(name) or match_seat_word(name.partition("/")[0]) == INDEPENDENT:
-            return name
-    for start in reversed(range(1, len(words) - 1)):
-        name = " ".join(words[start:])
-        if matcher.propose(name).holder in matcher.parties:
-            return name
-    return ""
-
-
 def propose_columns(
     table: ResultTable, matcher: PartyMatcher, roles: Mapping[str, str] | None = None
 ) -> ResultColumns:
-    """Return the columns that most likely hold the result.
+    """Return the columns that hold the result.
 
     ``roles`` are what the user says of some columns, by their labels: "party", "seats",
     "more seats", "ignore", or "only VALUE".
@@ -171,36 +86,44 @@ def propose_columns(
     ------
     NoSeatsError
         If nothing adds up to seats.
-    OpenSelectionError
-        If only some rows count, and the table does not show which.
+    OpenQuestionError
+        If the table can be read in several ways.
     FormateurError
         If the table lacks a column of the ``roles``, or a role is none of these.
     """
+    readings = find_readings(table, matcher, roles)
+    if not readings:
+        raise NoSeatsError(table, party_column(table, matcher))
+    is_stated = any(role.startswith(ONLY) for role in (roles or {}).values())
+    if len(readings) > 1 or (rests_on_bare_mark(table, readings[0]) and not is_stated):
+        choices = [_as_choice(table, columns, readings) for columns in readings]
+        question = "The headings do not say where the result is. Which is it?"
+        raise OpenQuestionError(question, "--column", choices)
+    return readings[0]
+
+
+def find_readings(
+    table: ResultTable, matcher: PartyMatcher, roles: Mapping[str, str] | None = None
+) -> list[ResultColumns]:
+    """Return each way to read a table that its headings leave open, and that gives other seats."""
     given = _roles_by_column(table, roles or {})
     stated = {role: index for index, role in given.items()}
-    free = [index for index in range(len(table.headings)) if index not in given]
-    party = stated["party"] if "party" in stated else _party_column(table, free, matcher)
-    only = None
+    party = stated["party"] if "party" in stated else party_column(table, matcher, given)
+    free = [index for index in range(len(table.headings)) if index not in (party, *given)]
+    base = ResultColumns(party, stated.get("seats"), None, stated.get("more seats"))
     for role, index in stated.items():
         if role.startswith(ONLY):
-            only = index, role.removeprefix(ONLY)
-    columns = ResultColumns(party, stated.get("seats"), only, stated.get("more seats"))
-    if columns.seats is not None:
-        return columns
-    size = elected_chamber(matcher.situation).whole.members
-    free = [index for index in free if index != party]
-    readings = [*_readings(table, columns, free, matcher)]
-    if columns.more_seats is None:
-        readings += _sums(table, readings, size)
-    if only is None:
-        readings += _selections(table, readings, free, size)
-        readings += _rows_of_seats(table, party, free)
-    best = _best_reading(table, readings, size)
-    if best is None:
-        raise NoSeatsError(table, party)
-    if only is None and best.columns.only:
-        _require_clear_selection(table, best, readings, size)
-    return best.columns
+            base = base._replace(only=(index, role.removeprefix(ONLY)))
+    size, day = elected_chamber(matcher.situation).whole.members, matcher.day
+    readings = []
+    for columns in _seat_columns(table, base, free, matcher):
+        may_select = columns.only is None and (columns == base or _is_named(table, columns))
+        readings += select_rows(table, columns, free, size, day) if may_select else [columns]
+    if base.seats is None:
+        rivals = without_other_years(_rivals(table, readings, size), table.heading_of, day)
+        readings = _decide(table, rivals, readings, size)
+    distinct = {frozenset(table.parts(columns).items()): columns for columns in reversed(readings)}
+    return [*reversed(distinct.values())]
 
 
 def share_on_record(cells: Sequence[str], matcher: PartyMatcher) -> float:
@@ -220,10 +143,23 @@ def text_columns(table: ResultTable) -> list[int]:
     return found[:MAX_TEXT_COLUMNS]
 
 
-def selectable_values(table: ResultTable, index: int) -> list[str]:
-    """Return the values by which a column may select rows; none if it has too many."""
-    values = [*dict.fromkeys(filter(None, table.columns[index]))]
-    return values if len(values) <= min(MAX_SELECTIONS, len(table.rows) / 2) else []
+def party_column(table: ResultTable, matcher: PartyMatcher, taken: Collection[int] = ()) -> int:
+    """Return the column that most likely holds the parties, of those that are not ``taken``."""
+
+    def score(index: int) -> float:
+        heading, cells = heading_words(table.headings[index]), table.columns[index]
+        if len({*cells}) == 1 < len(cells):
+            return -1  # it tells no rows apart
+        points = share_on_record(cells, matcher)
+        if PARTY_HEADING.search(heading):
+            points += 0.5
+        if points and WINNER_HEADING.search(heading):
+            points += 0.5
+        if OTHER_PARTY_HEADING.search(heading) or re.search("alliance|coalition", heading):
+            points -= 0.75
+        return points
+
+    return max((index for index in text_columns(table) if index not in taken), key=score, default=0)
 
 
 def _roles_by_column(table: ResultTable, roles: Mapping[str, str]) -> dict[int, str]:
@@ -243,224 +179,134 @@ def _roles_by_column(table: ResultTable, roles: Mapping[str, str]) -> dict[int, 
     return given
 
 
-def _party_column(table: ResultTable, free: Sequence[int], matcher: PartyMatcher) -> int:
-    def score(index: int) -> float:
-        heading, cells = _words(table.headings[index]), table.columns[index]
-        if len({*cells}) == 1 < len(cells):
-            return -1  # it tells no rows apart
-        points = share_on_record(cells, matcher)
-        if PARTY_HEADING.search(heading):
-            points += 0.5
-        if points and WINNER_HEADING.search(heading):
-            points += 0.5
-        if OTHER_PARTY_HEADING.search(heading) or re.search("alliance|coalition", heading):
-            points -= 0.75
-        return points
-
-    return max((index for index in text_columns(table) if index in free), key=score, default=0)
-
-
-def _readings(
-    table: ResultTable, by_rows: ResultColumns, free: Sequence[int], matcher: PartyMatcher
-) -> Iterator[_Reading]:
-    """Yield the reading ``by_rows`` if a row may be a member, and one for each column of counts."""
-    names = table.columns[by_rows.party]
-    has_parties = PARTY_HEADING.search(_words(table.headings[by_rows.party]))
-    may_be_members = by_rows.more_seats is None and 2 * len({*names}) <= len(names)
+def _seat_columns(
+    table: ResultTable, base: ResultColumns, free: Sequence[int], matcher: PartyMatcher
+) -> Iterator[ResultColumns]:
+    """Yield ``base`` if it has its seats or if a row may be a member, and each column of counts."""
+    if base.seats is not None:
+        yield base
+        return
+    names = table.columns[base.party]
+    has_parties = PARTY_HEADING.search(heading_words(table.headings[base.party]))
+    may_be_members = base.more_seats is None and 2 * len({*names}) <= len(names)
     if may_be_members and (has_parties or share_on_record(names, matcher)):
-        yield _Reading(by_rows, _total(table, by_rows), _has_members(table))
+        yield base
     for index in free[:MAX_NUMBER_COLUMNS]:
-        heading = _words(table.headings[index])
-        is_named, is_votes = bool(SEAT_HEADING.search(heading)), VOTE_HEADING.search(heading)
+        heading, columns = heading_words(table.headings[index]), base._replace(seats=index)
+        is_named, is_votes = _is_named(table, columns), VOTE_HEADING.search(heading)
         if NO_SEAT_HEADING.search(heading) or (is_votes and not is_named):
             continue
-        columns = by_rows._replace(seats=index)
-        total = _total(table, columns)
+        figures = [*filter(None, map(parse_seats, table.columns[index]))]
+        is_numbering = (
+            not is_named and len(figures) > 1 and figures == [*range(1, len(figures) + 1)]
+        )
         # One wrong figure among the seats is to be named, and not to hide their column.
-        has_wrong_figure = is_named and not is_votes and any(map(parse_seats, table.columns[index]))
-        if total or has_wrong_figure:
-            yield _Reading(columns, total, is_named)
+        if (table.total(columns) and not is_numbering) or (is_named and figures and not is_votes):
+            yield columns
+    if base.only:
+        return
+    for index in text_columns(table):
+        for value in selectable_values(table, index):  # votes and seats may each have their rows
+            columns = ResultColumns(
+                base.party, min(index + 1, len(table.headings) - 1), (index, value)
+            )
+            if index in free and SEAT_HEADING.search(heading_words(value)) and table.total(columns):
+                yield columns
 
 
-def _sums(table: ResultTable, readings: Sequence[_Reading], size: int) -> list[_Reading]:
-    """Return the readings in which two columns of seats fill the chamber together."""
-    parts = {}
-    for reading in readings:
-        index = reading.columns.seats
-        if index is None or not (reading.is_likely and reading.total):
+def _is_named(table: ResultTable, columns: ResultColumns) -> bool:
+    """Return whether a heading says that the ``columns`` have seats."""
+    return bool(SEAT_HEADING.search(heading_words(table.heading_of(columns))))
+
+
+def _rivals(
+    table: ResultTable, readings: Sequence[ResultColumns], size: int
+) -> list[ResultColumns]:
+    """Return the ``readings`` that could be the result: the best headed, and any that fit."""
+    possible = [item for item in readings if table.total(item) < MAX_GROWTH * size or not size]
+    by_rows = [item for item in possible if item.seats is None]
+    if any(_is_named(table, item) for item in possible):
+        return [item for item in possible if _rivals_named(table, item, size)]
+    if by_rows and _has_members(table):
+        return by_rows
+    if any(fits(table.total(item), size) for item in possible):
+        return possible
+    if too_large := [item for item in readings if _is_named(table, item)]:
+        return too_large
+    is_bare = len(text_columns(table)) == 1 and len(table.headings) <= BARE_COLUMNS
+    return [item for item in possible if item.seats is not None and is_bare]
+
+
+def _rivals_named(table: ResultTable, columns: ResultColumns, size: int) -> bool:
+    """Return whether some ``columns`` may be the result, although others are headed as seats."""
+    if columns.seats is None:
+        return table.total(columns) == size
+    has_year = bool(YEAR.search(table.heading_of(columns)))
+    return _is_named(table, columns) or has_year or fits(table.total(columns), size)
+
+
+def _decide(
+    table: ResultTable, rivals: list[ResultColumns], readings: Sequence[ResultColumns], size: int
+) -> list[ResultColumns]:
+    """Return the ``rivals`` without forecasts and parts of a whole; add two parts that lack one."""
+    won = [
+        item
+        for item in readings
+        if not NOT_WON_HEADING.search(heading_words(table.heading_of(item)))
+    ]
+    has_leads = any(table.total(item) for item in readings if item not in won)
+    wholes = []
+    for item in [item for item in rivals if item in won] or rivals:
+        wholes.append(item if has_leads else _whole_of(table, item, won))
+    rivals = [*dict.fromkeys(wholes)]
+    if len(rivals) != len(("districts", "lists")) or rivals[0].only != rivals[1].only:
+        return rivals
+    both = rivals[0]._replace(more_seats=rivals[1].seats)
+    if both.seats is None or both.more_seats is None or table.total(both) > (1 + TOLERANCE) * size:
+        return rivals
+    is_named = all(_is_named(table, item) for item in rivals)
+    return [both] if is_named and table.total(both) == size else [*rivals, both]
+
+
+def _whole_of(
+    table: ResultTable, part: ResultColumns, readings: Sequence[ResultColumns]
+) -> ResultColumns:
+    """Return the reading of which one is a ``part``, by its heading or as a sum; else that one."""
+    seats = table.parts(part)
+    alike = [item for item in readings if item.only == part.only and item.seats is not None]
+    for whole in alike:
+        if YEAR.findall(table.heading_of(whole)) != YEAR.findall(table.heading_of(part)):
             continue
-        if not NOT_WON_HEADING.search(_words(table.headings[index])):
-            parts[index] = reading
-    totals, found = [reading.total for reading in parts.values()], []
-    for first, second in combinations(parts, 2):
-        if YEAR.findall(table.headings[first]) != YEAR.findall(table.headings[second]):
-            continue
-        columns = parts[first].columns._replace(more_seats=second)
-        total = _total(table, columns)
-        if total in totals:  # the table has their sum, which is not to be added to a part
-            return []
-        found.append(_Reading(columns, total, is_likely=True))
-    return _fitting_better(found, [*parts.values()], size)
+        rest = table.parts(whole) - seats
+        is_total = TOTAL_HEADING.search(heading_words(table.heading_of(whole)))
+        is_sum = rest in map(table.parts, alike) and rest != seats
+        if seats and seats < table.parts(whole) and (is_total or is_sum):
+            return whole
+    return part
 
 
 def _has_members(table: ResultTable) -> bool:
     """Return whether the rows are people or seats, and not the votes of each party in each area."""
     texts = [table.columns[index] for index in text_columns(table)]
-    has_votes = any(VOTE_HEADING.search(_words(heading)) for heading in table.headings)
+    has_votes = any(VOTE_HEADING.search(heading_words(heading)) for heading in table.headings)
     return not has_votes or any(len({*cells}) > 0.7 * len(cells) for cells in texts)
 
 
-def _selections(
-    table: ResultTable, readings: Sequence[_Reading], free: Sequence[int], size: int
-) -> list[_Reading]:
-    """Return those ``readings`` that are too large, each with the rows that may be meant."""
-    likely = [reading for reading in readings if reading.is_likely]
-    if any(reading.total == size for reading in likely):
-        return []
-    found = []
-    for reading in likely:
-        if reading.total < size:
-            continue
-        for only in _selectors(table, free):
-            index, value = only
-            columns = reading.columns._replace(only=only)
-            # Else the candidates of one party or region would do, who may be as many.
-            is_telling = _may_mean_elected(value) or YEAR.search(value)
-            if index not in columns.of_seats and (is_telling or columns.seats is not None):
-                found.append(_Reading(columns, _total(table, columns), is_likely=True))
-    selections = []
-    for reading in _fitting_better(found, likely, size):
-        signs = _says_elected(table, reading.columns) + _have_most_votes(table, reading.columns)
-        selections.append(reading._replace(signs_of_winning=signs))
-    return selections
-
-
-def _fitting_better(
-    found: Sequence[_Reading], plain: Sequence[_Reading], size: int
-) -> list[_Reading]:
-    """Return the readings ``found`` that fit; exactly, if a ``plain`` one nearly does."""
-    if any(_fits(reading, size) for reading in plain):  # the chamber may have changed a little
-        return [reading for reading in found if reading.total == size]
-    return [reading for reading in found if _fits(reading, size)]
-
-
-def _may_mean_elected(value: str) -> bool:
-    return bool(WON.fullmatch(fold_text(value)) or MARK.fullmatch(fold_text(value)))
-
-
-def _says_elected(table: ResultTable, columns: ResultColumns) -> bool:
-    """Return whether the selected rows have a word for winning, or a mark under such a word."""
-    if columns.only is None:
-        return False
-    index, value = columns.only
-    heading = _words(table.headings[index])
-    if OTHER_PARTY_HEADING.search(heading) or not _may_mean_elected(value):
-        return False
-    return any(map(WON.fullmatch, [fold_text(value), *re.findall(r"\w+", heading)]))
-
-
-def _have_most_votes(table: ResultTable, columns: ResultColumns) -> bool:
-    """Return whether the selected rows are, by some column of districts, the first in each."""
-    selected = table.selected(columns)
-    for votes, heading in enumerate(table.headings):
-        if not VOTE_HEADING.search(_words(heading)) or (columns.only and columns.only[0] == votes):
-            continue
-        for district, cells in enumerate(table.columns):
-            if len({*cells}) != len(selected):
-                continue
-            most = _most_votes(table.rows, district, votes)
-            if any(most.values()) and _most_votes(selected, district, votes) == most:
-                return True
-    return False
-
-
-def _most_votes(rows: Sheet, district: int, votes: int) -> dict[str, int]:
-    """Return by district the highest number of votes among some ``rows``."""
-    most: dict[str, int] = {}
-    for row in rows:
-        digits = re.sub(r"\D", "", row[votes])[:MAX_DIGITS]
-        most[row[district]] = max(most.get(row[district], 0), int(digits or 0))
-    return most
-
-
-def _require_clear_selection(
-    table: ResultTable, best: _Reading, readings: Sequence[_Reading], size: int
-) -> None:
-    """Raise `OpenSelectionError` if the ``best`` has an equal, or rests on a bare mark."""
-    choices, seats = [best.columns], table.count(best.columns)
-    for reading in readings:
-        is_rival = _rank(table, reading, size) == _rank(table, best, size)
-        has_other_rows = reading.columns.only not in (None, best.columns.only)
-        if is_rival and has_other_rows and table.count(reading.columns) != seats:
-            choices.append(reading.columns)
-    only = best.columns.only
-    is_marked = best.columns.seats is None and only and MARK.fullmatch(fold_text(only[1]))
-    if len(choices) > 1 or (is_marked and not best.signs_of_winning):
-        raise OpenSelectionError(table, choices)
-
-
-def _rows_of_seats(table: ResultTable, party: int, free: Sequence[int]) -> Iterator[_Reading]:
-    """Yield the readings of a table that has votes and seats in one column, each in its rows."""
-    last = len(table.headings) - 1
-    for index, value in _selectors(
-        table, [index for index in text_columns(table) if index in free]
-    ):
-        if SEAT_HEADING.search(_words(value)) and not _may_mean_elected(value):
-            columns = ResultColumns(party, min(index + 1, last), (index, value))
-            if total := _total(table, columns):
-                yield _Reading(columns, total, is_likely=True)
-
-
-def _selectors(table: ResultTable, free: Sequence[int]) -> Iterator[tuple[int, str]]:
-    for index in free:
-        for value in selectable_values(table, index):
-            yield index, value
-
-
-def _best_reading(table: ResultTable, readings: Sequence[_Reading], size: int) -> _Reading | None:
-    """Return the reading that fits the chamber; else that of an unfinished count or a new size."""
-
-    def misfit(reading: _Reading) -> int:
-        return abs(reading.total - size)
-
-    fitting = [reading for reading in readings if _fits(reading, size)]
-    if fitting:
-        return min(fitting, key=lambda reading: _rank(table, reading, size))
-    possible = [reading for reading in readings if reading.total < MAX_GROWTH * size or not size]
-    if likely := [reading for reading in possible if reading.is_likely]:
-        return min(likely, key=misfit)
-    named = [item for item in readings if item.is_likely and item.columns.seats is not None]
-    if named:
-        return min(named, key=misfit)
-    is_bare = len(text_columns(table)) == 1 and len(table.headings) <= 3  # names and figures
-    counts = [reading for reading in possible if reading.columns.seats is not None]
-    return min(counts, key=misfit) if counts and is_bare else None
-
-
-def _rank(table: ResultTable, reading: _Reading, size: int) -> tuple[bool, int, int, int]:
-    """Return what orders the readings that fit, the best first."""
-    seats, only = reading.columns.seats, reading.columns.only
-    text = f"{'' if seats is None else table.headings[seats]} {only[1] if only else ''}"
-    year = max(map(int, YEAR.findall(text)), default=0)
-    return not reading.is_likely, -reading.signs_of_winning, -year, abs(reading.total - size)
-
-
-def _fits(reading: _Reading, size: int) -> bool:
-    return abs(reading.total - size) <= TOLERANCE * size
-
-
-def _total(table: ResultTable, columns: ResultColumns) -> int:
-    """Return the seats that some ``columns`` give, without totals; 0 if they hold other figures."""
-    try:
-        seats = table.count(columns)
-    except FormateurError:
-        return 0
-    total_row = find_total(seats) if columns.seats is not None else None
-    if total_row and total_row != [*seats][-1]:  # a party may well have half of all seats
-        total_row = None
-    parts = (name for name in seats if name != total_row and match_seat_word(name) != TOTAL)
-    return sum(seats[name] for name in parts)
-
-
-def _words(heading: str) -> str:
-    return fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])|_", " ", heading))
+def _as_choice(
+    table: ResultTable, columns: ResultColumns, readings: Sequence[ResultColumns]
+) -> Choice:
+    labels, names, values = table.labels, [], []
+    for index, role in zip(columns.of_seats, ("seats", "more seats"), strict=False):
+        names.append(f"“{labels[index]}”")
+        values.append(f"{labels[index]}={role}")
+    reading = " plus ".join(names) or "Each row"
+    if columns.only:
+        index, value = columns.only
+        reading += f" where “{labels[index]}” is “{value}”"
+        values.append(f"{labels[index]}={ONLY}{value}")
+    for other in readings:
+        if columns.only is None and other.only:
+            values.append(f"{labels[other.only[0]]}=ignore")
+        elif columns.seats is None and other.seats is not None:
+            values.append(f"{labels[other.seats]}=ignore")
+    return Choice(f"{reading}, with {table.largest(columns)}", tuple(dict.fromkeys(values)))

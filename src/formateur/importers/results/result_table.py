@@ -3,22 +3,25 @@
 import re
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
-from functools import cached_property
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property, lru_cache
 from operator import itemgetter
 from statistics import median
 from typing import NamedTuple
 
 from formateur.errors import FormateurError
-from formateur.importers.results.result_cells import Sheet
+from formateur.storage.formats.cell_values import parse_count
+from formateur.storage.formats.sheets import MAX_TITLE_ROWS
 from formateur.syntax.seat_words import TOTAL, match_seat_word
 
+Rows = list[list[str]]
 NO_NAME = "(no name)"  # for a row whose party's cell is empty
-MAX_TITLE_ROWS = 30
+MAX_SEATS = 9999
 NUMBER = re.compile(r"\(?[-+−–±]? ?\d[\d.,' ]*%?\)?")
 YEAR = re.compile(r"\b(?:19|20)\d\d\b")
 # "12", also with its change or the chamber's size behind it; or a mark for none.
-SEATS = re.compile(r"(\d{1,4})(?:\.0+)?\*?(?: ?\(.*\)| ?/ ?\d+| seats?)?|[-–—.]*|(?i:n/?a|nan)")
+SEATS = re.compile(r"(\d[\d.,]*)\*?(?: ?\(.*\)| ?/ ?\d+| seats?)?|[-–—.]*|(?i:n/?a|nan)")
 
 
 class ResultColumns(NamedTuple):
@@ -47,6 +50,7 @@ class ResultColumns(NamedTuple):
         return [self.seats] if self.more_seats is None else [self.seats, self.more_seats]
 
 
+@lru_cache(maxsize=4096)
 def parse_seats(cell: str) -> int | None:
     """Return the seats in a cell, of which an empty one has 0; None if it holds something else.
 
@@ -56,7 +60,8 @@ def parse_seats(cell: str) -> int | None:
     [12, 12, 0, None, None]
     """
     match = SEATS.fullmatch(cell)
-    return int(match[1] or 0) if match else None
+    seats = parse_count(match[1] or "0") if match else None
+    return seats if seats is not None and seats <= MAX_SEATS else None
 
 
 def is_number(cell: str) -> bool:
@@ -76,10 +81,14 @@ class ResultTable:
     """
 
     headings: list[str]
-    rows: Sheet
+    rows: Rows
+    title: str = ""
+    _parts: dict[ResultColumns, Counter[str]] = field(
+        default_factory=dict, init=False, repr=False, compare=False
+    )
 
     @classmethod
-    def of(cls, sheet: Sheet) -> "ResultTable":
+    def of(cls, sheet: Rows) -> "ResultTable":
         """Return the table in a sheet, which may have titles, and any rows of headings."""
         sheet = _aligned(sheet)
         heading_rows = _find_heading_rows(sheet)
@@ -87,17 +96,24 @@ class ResultTable:
         for index in range(len(sheet[0])):
             parts = (sheet[row][index] for row in heading_rows)
             headings.append(" ".join(filter(None, parts)))
-        return cls(headings, sheet[heading_rows.stop :])
+        above = sheet[heading_rows.start - 1] if heading_rows.start else []
+        return cls(headings, sheet[heading_rows.stop :], " ".join(filter(None, above)))
 
     @cached_property
     def columns(self) -> list[list[str]]:
         """The cells of each column."""
         return [[*map(itemgetter(index), self.rows)] for index in range(len(self.headings))]
 
-    @property
+    @cached_property
     def labels(self) -> list[str]:
-        """The heading of each column, or else its number."""
-        return [heading or f"column {number}" for number, heading in enumerate(self.headings, 1)]
+        """The heading of each column; its number where that is missing, or is another's too."""
+        labels = []
+        for number, heading in enumerate(self.headings, 1):
+            is_unique = heading and self.headings.count(heading) == 1
+            labels.append(
+                heading if is_unique else f"{heading} in column {number}".removeprefix(" in ")
+            )
+        return labels
 
     def count(self, columns: ResultColumns) -> Counter[str]:
         """Return the seats of each name that has any, in the order of the table.
@@ -127,12 +143,35 @@ class ResultTable:
                 seats[name] += number
         return seats
 
+    def total(self, columns: ResultColumns) -> int:
+        """Return the seats that some ``columns`` give, without totals; 0 for other figures."""
+        return self.parts(columns).total()
+
+    def parts(self, columns: ResultColumns) -> Counter[str]:
+        """Return the `count` without totals; nothing if the ``columns`` hold other figures."""
+        if columns not in self._parts:
+            self._parts[columns] = Counter()
+            with suppress(FormateurError):
+                self._parts[columns] = _without_totals(self.count(columns), columns)
+        return self._parts[columns]
+
+    def heading_of(self, columns: ResultColumns) -> str:
+        """Return the heading of the seats, with the value that selects their rows."""
+        if columns.seats is None:
+            return ""
+        return f"{self.headings[columns.seats]} {columns.only[1] if columns.only else ''}".strip()
+
+    def largest(self, columns: ResultColumns) -> str:
+        """Return the largest parties with their seats, by which a user knows a result."""
+        largest = self.parts(columns).most_common(3)
+        return ", ".join(f"{name} {won}" for name, won in largest) or "figures that are no seats"
+
     def unread_rows(self, columns: ResultColumns) -> list[str]:
         """Return the rows that `count` passes over, since they have words in place of seats."""
         rows = [row for row in self.selected(columns) if _seats_in(row, columns) is None]
         return [", ".join(filter(None, row)) for row in rows]
 
-    def selected(self, columns: ResultColumns) -> Sheet:
+    def selected(self, columns: ResultColumns) -> Rows:
         """Return the rows that count."""
         if columns.only is None:
             return self.rows
@@ -154,7 +193,7 @@ class ResultTable:
         return text
 
 
-def transposed(sheet: Sheet) -> Sheet:
+def transposed(sheet: Rows) -> Rows:
     """Return a sheet with its columns as rows, and without its titles."""
     sheet = _aligned(sheet)
     rows = [row for row in sheet if sum(map(bool, row)) > 1]
@@ -168,6 +207,13 @@ def find_total(seats: Counter[str]) -> str | None:
         if 2 * won == sum(parts.values()) and (len(parts) > 3 or name == NO_NAME):
             return name
     return None
+
+
+def _without_totals(seats: Counter[str], columns: ResultColumns) -> Counter[str]:
+    total_row = find_total(seats) if columns.seats is not None else None
+    if total_row and total_row == [*seats][-1]:  # above that, a party may well have half
+        del seats[total_row]
+    return Counter({name: won for name, won in seats.items() if match_seat_word(name) != TOTAL})
 
 
 def _seats_in(row: Sequence[str], columns: ResultColumns) -> int | None:
@@ -185,8 +231,8 @@ def _first_words(row: Sequence[str]) -> str:
     return next((cell for cell in row if cell and not is_number(cell)), "")
 
 
-def _aligned(sheet: Sheet) -> Sheet:
-    """Return the rows of a ``sheet`` in one length.
+def _aligned(sheet: Rows) -> Rows:
+    """Return the rows of a sheet in one length.
 
     A table that is copied from a page often has a cell for each colour, without a heading.
     """
@@ -196,23 +242,20 @@ def _aligned(sheet: Sheet) -> Sheet:
     return [row + [""] * (width - len(row)) for row in rows]
 
 
-def _find_heading_rows(sheet: Sheet) -> range:
-    """Return the rows of a ``sheet`` with its headings; if it has none, where its titles end."""
+def _find_heading_rows(sheet: Rows) -> range:
+    """Return the rows of a sheet with its headings; if it has none, where its titles end."""
     filled = [sum(map(bool, row)) for row in sheet]
     first = next(row for row, cells in enumerate(filled) if cells > 2 or 2 * cells > median(filled))
     numeric = []
     for index, column in enumerate(zip(*sheet[first:], strict=True)):
         if 2 * sum(map(is_number, column)) >= sum(map(bool, column)) > 0:
             numeric.append(index)
-    if not numeric:  # a list of members, whose first row is one of them if its party comes again
-        is_member = any(
-            column[0] and column[0] in column[1:] for column in zip(*sheet[first:], strict=True)
-        )
-        return range(first, first if is_member else first + 1)
     last = min(MAX_TITLE_ROWS, len(sheet) - 1)
     found = [row for row in range(first, last) if _is_heading(sheet[row], sheet[row + 1], numeric)]
-    if not found:
-        return range(first, first)
+    if not found:  # in a list of members, the first row is one of them if its party comes again
+        columns = [column for column in zip(*sheet[first:], strict=True) if column[0]]
+        is_entry = any(is_number(column[0]) or column[0] in column[1:] for column in columns)
+        return range(first, first if is_entry else first + 1)
     start = max(found, key=filled.__getitem__)
     stop = start + 1
     while stop in found:

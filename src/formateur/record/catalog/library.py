@@ -199,6 +199,18 @@ def outdated_user_files() -> list[Path]:
     return [path for pattern in patterns for path in sorted(user_folder().glob(pattern))]
 
 
+def misnamed_user_records() -> dict[Path, Path]:
+    """Return each record of the user's that is not read, such as ``Austria.yml``, and its place."""
+    misnamed = {}
+    for path in sorted(user_folder().glob("records/*")):
+        polity, _, ending = path.name.lower().partition(".")
+        own = user_record(polity)
+        is_meant = ending in ("yaml", "yml", "yaml.txt", "txt") and is_library_polity(polity)
+        if is_meant and not (own.exists() and own.samefile(path)):
+            misnamed[path] = own
+    return misnamed
+
+
 def cache_folder() -> Path:
     """Return a user's folder for results that can be computed again."""
     from platformdirs import user_cache_path

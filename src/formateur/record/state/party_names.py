@@ -95,8 +95,6 @@ class PartyNames:
     ----------
     situation
         Gives the day, the actors and their seats.
-    strict
-        For importers: accept only names on record, and none derived from them.
     polled
         The ids of the parties in the day's polls, which exist whatever their seats.
 
@@ -111,7 +109,6 @@ class PartyNames:
     """
 
     situation: NamedActors
-    strict: bool = False
     polled: frozenset[str] = frozenset()
 
     @property
@@ -127,7 +124,7 @@ class PartyNames:
     @cached_property
     def by_words(self) -> NameIndex:
         """The names of `actors` for sentences, where punctuation counts: CDU/CSU is no list."""
-        return index_names(self.situation, self.actors, self._forms)
+        return index_names(self.situation, self.actors, NAME_FORMS)
 
     @cached_property
     def people_by_words(self) -> NameIndex:
@@ -152,7 +149,7 @@ class PartyNames:
             return [name]
         matches = (_match(name, actors, forms) for actors, forms in self._search_order())
         ids = next(filter(None, matches), [])
-        if not ids and not self.strict:
+        if not ids:
             ids = self._transliterations(name, self.by_words)
         return [name] if name in ids else self.prefer_seated(ids)
 
@@ -230,14 +227,9 @@ class PartyNames:
             "write the full name of the party that you mean"
         )
 
-    @property
-    def _forms(self) -> tuple[NameForm, ...]:
-        on_record = (printed_names, recorded_names)
-        return on_record if self.strict else (*on_record, _informal_names)
-
     def _search_order(self) -> Iterator[tuple[Mapping[str, Any], Sequence[NameForm]]]:
         """Yield each group of actors with the forms of name that it answers to, best first."""
-        forms = (*self._forms, _references)
+        forms = (*NAME_FORMS, _references)
         yield self._seated, (printed_names, recorded_names, _references)
         yield self.actors, forms
         yield {key: party for key, party in self._others.items() if self.exists(key)}, forms
@@ -434,3 +426,6 @@ def is_abbreviation(name: str) -> bool:
     """Return whether a name is very short or largely capitals, as are Vp, PvdA and B90/Gr."""
     capitals, small = sum(map(str.isupper, name)), sum(map(str.islower, name))
     return capitals > 0 and (len(name) <= MAX_INITIALS or capitals >= small)
+
+
+NAME_FORMS = (printed_names, recorded_names, _informal_names)  # the best first

@@ -22,6 +22,11 @@ def neutralize_formula(cell: object) -> object:
     return f"'{cell}" if isinstance(cell, str) and FORMULA.match(cell) else cell
 
 
+def restore_formula(cell: str) -> str:
+    """Return a cell without the apostrophe of `neutralize_formula`."""
+    return cell[1:] if cell.startswith("'") and FORMULA.match(cell, 1) else cell
+
+
 def write_csv(rows: Iterable[Iterable[object]]) -> str:
     """Return rows as CSV that is safe to open in a spreadsheet."""
     buffer = StringIO()

@@ -13,17 +13,20 @@ from urllib.parse import urlencode
 from formateur.editing.elections import elected_chamber
 from formateur.editing.match_list import ListedName, MatchList
 from formateur.editing.party_matching import LEFT_OUT, NEW_MARK, PartyMatcher
-from formateur.errors import FormateurError
-from formateur.formatting import capitalize
-from formateur.importers.results.result_cells import as_text
-from formateur.importers.results.result_columns import (
-    NoSeatsError,
-    OpenSelectionError,
-    propose_columns,
-    selectable_values,
+from formateur.errors import FormateurError, OpenQuestionError, RecordError
+from formateur.formatting import capitalize, sentence
+from formateur.importers.results.result_columns import NoSeatsError, find_readings, propose_columns
+from formateur.importers.results.result_entry import (
+    choose_block,
+    choose_sheet,
+    election_of,
+    list_matches,
+    require_known_spelling,
 )
-from formateur.importers.results.result_entry import election_of, list_matches, read_sheet
+from formateur.importers.results.result_rows import selectable_values
 from formateur.importers.results.result_table import ResultColumns, ResultTable
+from formateur.importers.tables import open_table, select_sheets
+from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import NEW_PARTY, save_aliases
 from formateur.storage.polities import library_polity
 from formateur.syntax.seat_words import INDEPENDENT, NOT_CALLED, VACANT
@@ -60,6 +63,9 @@ class ResultPage:
     refusal: str = ""
     selections: dict[str, str] = field(default_factory=dict)
     is_selection_open: bool = False
+    is_column_open: bool = False
+    sheet_name: str = ""
+    choices: dict[str, str] = field(default_factory=dict)  # by its words, the table of each answer
     no_party_choices = NO_PARTY_CHOICES
     by_rows = BY_ROWS
     unanswered = UNANSWERED
@@ -83,6 +89,12 @@ class ResultPage:
             matches = self._read(upload, PartyMatcher.remembering(situation))
             if self.form.is_confirmed and self.form.shown == self.digest:
                 return self._lead_on(matches)
+        except OpenQuestionError as question:
+            readings = [] if self.choices else [choice.reading for choice in question.choices]
+            self.refusal = " ".join([question.question, *map(sentence, readings)])
+        except RecordError as error:
+            problem = error.problems[0]
+            self.refusal = sentence(f"{problem.file} {problem.message}")
         except (FormateurError, OSError) as error:
             self.refusal = describe_error(error)
         return self.show()
@@ -93,16 +105,7 @@ class ResultPage:
 
     def _read(self, upload: bytes | None, matcher: PartyMatcher) -> MatchList:
         form = self.form
-        if upload is None:
-            sheet = read_sheet(form.text.encode(errors="replace"), "the table", matcher)
-        else:
-            sheet = read_sheet(upload, "the file", matcher)
-            if len(as_text(sheet).encode()) > MAX_TABLE_TEXT:
-                raise FormateurError(
-                    "the table is too large; delete the columns that are not needed"
-                )
-            self.form = form.model_copy(update={"text": as_text(sheet)})
-        self.table = table = ResultTable.of(sheet)
+        self.table = table = self._find_table(upload, matcher)
         self.selections = _selections(table)
         self.columns = self._chosen_columns(table)
         try:
@@ -110,8 +113,11 @@ class ResultPage:
         except NoSeatsError as error:
             self.form = self.form.model_copy(update={"party": error.party})
             raise
-        except OpenSelectionError as question:
-            self.columns, self.is_selection_open = question.choices[0]._replace(only=None), True
+        except OpenQuestionError:
+            readings = find_readings(table, matcher)
+            self.columns = readings[0]._replace(only=None)
+            self.is_selection_open = any(columns.only for columns in readings)
+            self.is_column_open = len({columns._replace(only=None) for columns in readings}) > 1
             raise
         self.matches = matches = list_matches(table, self.columns, matcher)
         answers = dict(zip(form.name, form.holder, strict=False))
@@ -119,6 +125,29 @@ class ResultPage:
             if answers.get(item.name, "") not in ("", self.choice_of(item)):
                 matches.state(item, answers[item.name])
         return matches
+
+    def _find_table(self, upload: bytes | None, matcher: PartyMatcher) -> ResultTable:
+        """Return the table that was sent. Each answer to a question sends its own table back."""
+        content, source = upload or self.form.text.encode(errors="replace"), "the table"
+        sheets = open_table(content, source)
+        try:
+            sheet = choose_sheet(sheets, matcher)
+            if upload:
+                self.form = self.form.model_copy(update={"text": _as_field(sheet)})
+            self.sheet_name = sheet.name
+            require_known_spelling(sheet, matcher)
+            return choose_block(sheet, matcher)
+        except OpenQuestionError as question:
+            for reading, (answer,) in question.choices:
+                if question.option == "--sheet":
+                    chosen = select_sheets(sheets, answer)[0]
+                elif question.option == "--encoding":
+                    chosen = open_table(content, source, answer)[0]
+                else:
+                    block = choose_block(sheet, matcher, answer)
+                    chosen = Sheet(source, dict(enumerate([block.headings, *block.rows], 1)))
+                self.choices[reading] = _as_field(chosen)
+            raise
 
     def _chosen_columns(self, table: ResultTable) -> ResultColumns | None:
         """Return the columns that the editor has chosen, unless that was in another ``table``."""
@@ -197,6 +226,13 @@ class ResultPage:
         """Return the seats that are listed and not left out, and the size of the chamber."""
         total = sum(item.seats for item in matches.items if item.match.holder != LEFT_OUT)
         return total, elected_chamber(matches.matcher.situation).whole.members
+
+
+def _as_field(sheet: Sheet) -> str:
+    text = sheet.as_text()
+    if len(text.encode()) > MAX_TABLE_TEXT:
+        raise FormateurError("the table is too large; delete the columns that are not needed")
+    return text
 
 
 def _selections(table: ResultTable) -> dict[str, str]:
