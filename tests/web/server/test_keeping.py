@@ -258,3 +258,14 @@ def test_the_poll_form_keeps_its_poll(desk: Desk, query: dict[str, Any]) -> None
     ]
     rows = {party: share for party, share in zip(values[::2], values[1::2], strict=True) if share}
     assert rows == {"CDU/CSU": "40.5", "SPD": "30", "Dawn (new)": "20"}
+
+
+@pytest.mark.parametrize(
+    ("title", "motion"),
+    [("the start of the no-confidence debate", "censure"), ("a vote of confidence", "confidence")],
+)
+def test_a_passed_date_opens_the_form_of_its_motion(desk: Desk, title: str, motion: str) -> None:
+    due = {"e-what": "confidence vote", "e-due": "2025-12-10", "e-title": title}
+    saved = desk.preview("slovakia", form="event.scheduled", **due).keep()
+    assert saved.text("#server-saved").startswith(f"Saved: The date of {title} is 10 December")
+    assert desk.open("slovakia", {"form": "overdue"}).values["e-on"] == [motion]

@@ -66,7 +66,9 @@ function scrollToFocus() {
 }
 
 /* A bookmark or a copied address must not say again that something was saved. */
-if (document.getElementById("server-saved")) history.replaceState(null, "", location.pathname);
+if (document.getElementById("server-saved")) {
+  history.replaceState(null, "", location.pathname + location.hash);
+}
 scrollToFocus();
 const moreParties = document.getElementById("server-more-parties");
 moreParties?.removeAttribute("hidden");
