@@ -131,6 +131,7 @@ def test_a_double_click_saves_once_and_the_next_entry_is_at_hand(page: Page, hom
     page.goto(f"slovakia.html?{urlencode(SENTENCE)}")
     page.get_by_role("button", name="Keep it").dblclick(delay=80)
     expect(page.locator("#server-saved")).to_contain_text("2 seats")
+    expect(page.locator("#server-saved")).to_be_in_viewport()
     assert saved(home).count("entered:") == 1
     page.get_by_role("link", name="Enter the next event").click()
     expect(page.get_by_label("What happened, in one sentence")).to_be_in_viewport()

@@ -57,6 +57,7 @@ def test_somebody_of_the_library_is_renamed_until_that_is_undone(
     assert any(f"{old} is renamed {name}" in hint for hint in proposal.hints)
     proposal.write()
     assert head() == head(OATH) == (key, name)
+    assert name in FileDraft.open("austria").events[0].text
     assert old not in str(fm.brief(fm.load("austria").on(DAY)))
     undo()
     assert head() == (key, old)

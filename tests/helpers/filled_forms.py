@@ -34,7 +34,10 @@ INVENTED: dict[str, dict[str, str]] = {
     "event.merger": {"parties": "gruene linke", "name": "Dawn"},
     "event.elected": {"who": "Ann Sample", "office": "chancellor"},
     "event.complete": {"is_complete": "true"},
-    "event.commits.second_choice": {"by": "gruene", "second_choice.candidate.0.value": "Friedrich Merz"},
+    "event.commits.second_choice": {
+        "by": "gruene",
+        "second_choice.candidate.0.value": "Friedrich Merz",
+    },
     "event.commits.votes": {"by": "gruene", "votes": "abstain", "motion": "confidence"},
 }
 

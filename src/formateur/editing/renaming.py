@@ -45,7 +45,7 @@ class NewName:
 
     def describe(self) -> str:
         """Return the sentence for a preview."""
-        return f"{self.old_name} is renamed {self.name} in every event, and not taken for another."
+        return f"{self.old_name} is renamed {self.name} in every event."
 
 
 def find_new_names(

@@ -26,7 +26,7 @@ def describe_events(
     @cache
     def at_end_of(days: DayRange) -> Situation:
         period = polity.period(days.id)
-        period = replace(period, people=known.people, sources=known.sources)
+        period = replace(period, people={**known.people, **period.people}, sources=known.sources)
         situation = period.on(period.ends, known=date.max)
         return replace(situation, parties={**known.parties, **situation.parties})
 

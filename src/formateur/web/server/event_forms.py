@@ -384,8 +384,7 @@ class EventForm:
     @property
     def seat_rows(self) -> list[tuple[str, str]]:
         """The party and the seats in each row of an election that has either."""
-        rows = zip(self.values.get("list", ()), self.values.get("results", ()), strict=False)
-        return [(party.strip(), seats) for party, seats in rows if party or seats]
+        return [(party, seats) for party, seats, _ in self._rows() if party or seats]
 
     @property
     def new_party_rows(self) -> list[tuple[str, str, str]]:
@@ -393,17 +392,15 @@ class EventForm:
 
         Each also has whom the party succeeds, or where it stands.
         """
-        answers, rows = self._new_lists(), []
-        for party, seats in self.seat_rows:
-            if party not in self.parties:
-                rows.append((party, seats, answers.get(party, "")))
+        rows = [row for row in self._rows() if any(row) and row[0] not in self.parties]
         return rows + [("", "", "")] * NEW_PARTY_ROWS
 
-    def _new_lists(self) -> dict[str, str]:
-        """Return the answers on new lists by name; only the form's last rows have that field."""
+    def _rows(self) -> list[tuple[str, str, str]]:
+        """Return each row's party, seats and politics; only the last rows have that field."""
         names, answers = self.values.get("list", ()), self.values.get("stands", ())
-        rows = zip(reversed(names), reversed(answers), strict=False)
-        return {name.strip(): answer for name, answer in rows if name.strip() and answer}
+        padded = [*[""] * (len(names) - len(answers)), *answers]
+        rows = zip(names, self.values.get("results", ()), padded, strict=False)
+        return [(party.strip(), seats, answer) for party, seats, answer in rows]
 
     def event(self) -> typed.TypedEvent:
         """Return what was filled in; raise `FormateurError` with every field that is wrong."""
@@ -417,8 +414,9 @@ class EventForm:
                 data[name] = self._seats()
             elif given:
                 data[name] = given if control.widget == "checkboxes" else given[0]
-        if self.kind == "election" and self._new_lists():
-            data["new_lists"] = self._new_lists()
+        new_lists = {party: answer for party, _, answer in self._rows() if answer}
+        if self.kind == "election" and new_lists:
+            data["new_lists"] = new_lists
         try:
             return FORMS[self.kind].model.model_validate(data)
         except ValidationError as error:
@@ -428,11 +426,10 @@ class EventForm:
 
     def _seats(self) -> dict[str, str]:
         rows = [(party, seats) for party, seats in self.seat_rows if seats]
-        # The form gives the seated parties by their ids. Any other name has been typed.
-        unnumbered = [party for party, seats in self.seat_rows if not seats]
-        is_half_filled = "" in dict(rows) or not all(map(ID_PATTERN.fullmatch, unnumbered))
-        is_unnamed = len([*filter(None, self.values.get("stands", ()))]) > len(self._new_lists())
-        if not rows or is_half_filled or is_unnamed or len(dict(rows)) < len(rows):
+        # The form gives the seated parties by their ids. Any other row has been typed.
+        others = [row for row in self._rows() if any(row) and not ID_PATTERN.fullmatch(row[0])]
+        is_half_filled = not all(party and seats for party, seats, _ in others)
+        if not rows or is_half_filled or len(dict(rows)) < len(rows):
             raise FormateurError("name each party that has won seats once, with their number")
         return dict(rows)
 
