@@ -33,7 +33,7 @@ from formateur.syntax.seat_words import INDEPENDENT, NOT_CALLED, VACANT
 from formateur.web.render import render, templates
 from formateur.web.server.controls import PREFIX
 from formateur.web.server.event_forms import filled_in
-from formateur.web.server.forms import MAX_TABLE_TEXT, PastedResult
+from formateur.web.server.forms import PastedResult
 from formateur.web.server.replies import Reply, redirect
 from formateur.web.server.routing import Target
 from formateur.web.server.security import MAX_ADDRESS
@@ -133,7 +133,7 @@ class ResultPage:
         try:
             sheet = choose_sheet(sheets, matcher)
             if upload:
-                self.form = self.form.model_copy(update={"text": _as_field(sheet)})
+                self.form = self.form.model_copy(update={"text": sheet.as_text()})
             self.sheet_name = sheet.name
             require_known_spelling(sheet, matcher)
             return choose_block(sheet, matcher)
@@ -146,7 +146,7 @@ class ResultPage:
                 else:
                     block = choose_block(sheet, matcher, answer)
                     chosen = Sheet(source, dict(enumerate([block.headings, *block.rows], 1)))
-                self.choices[reading] = _as_field(chosen)
+                self.choices[reading] = chosen.as_text()
             raise
 
     def _chosen_columns(self, table: ResultTable) -> ResultColumns | None:
@@ -226,13 +226,6 @@ class ResultPage:
         """Return the seats that are listed and not left out, and the size of the chamber."""
         total = sum(item.seats for item in matches.items if item.match.holder != LEFT_OUT)
         return total, elected_chamber(matches.matcher.situation).whole.members
-
-
-def _as_field(sheet: Sheet) -> str:
-    text = sheet.as_text()
-    if len(text.encode()) > MAX_TABLE_TEXT:
-        raise FormateurError("the table is too large; delete the columns that are not needed")
-    return text
 
 
 def _selections(table: ResultTable) -> dict[str, str]:
