@@ -67,7 +67,7 @@ class NameResolver:
         """Return the ``office`` that a name stands for, or else ``who`` is meant."""
         if name.lower().removeprefix("the ") in ("government", "cabinet"):
             return {"office": self.situation.procedure.leading_office}
-        if office := self._match("office", name):
+        if office := self._match("any_office", name):
             return {"office": office}
         return {"who": self._match("person", name) or self.person(name)}
 

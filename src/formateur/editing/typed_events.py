@@ -368,7 +368,7 @@ class PartyRenaming(TypedEvent):
 
 
 class ResignationInput(TypedEvent):
-    """An officeholder resigns."""
+    """An officeholder or the head of state resigns."""
 
     kind: Literal["resigns"]
     person: Name
@@ -668,7 +668,7 @@ class MilestoneInput(TypedEvent):
 
 
 class DissolutionInput(TypedEvent):
-    """Parliament is dissolved, or an early election is called."""
+    """Parliament is dissolved. For an election that is only called, write a sentence."""
 
     kind: Literal["dissolution"]
     election: dt.date | None = None

@@ -40,7 +40,9 @@ from formateur.syntax.restatements import find_conceded, find_restated
 MAX_CLAUSES = 6
 MAX_SUGGESTIONS, MAX_TRIED = 5, 20
 # Where the parser's own advice begins in a message; suggestions take its place.
-ADVICE = re.compile(r"; (?:did you mean|this would work|the nearest sentence|'formateur list)")
+ADVICE = re.compile(
+    r"; (?:did you mean|this would work|if it does|use a form|the nearest sentence|'formateur list)"
+)
 # A semicolon or full stop between sentences, but not the stops in "art. V" or "K. P. Oli".
 SENTENCE_BOUNDARY = re.compile(
     r";(?! cabinet of)|(?<!\b[MD]r)(?<!\bMs)(?<!\bart)(?<!\. [A-Z])\. +"

@@ -70,8 +70,8 @@ def is_about_past(text: str) -> bool:
 def refuse_undoing(text: str, situation: Situation) -> None:
     """Raise `SentenceError` with what to ask instead, if ``text`` would undo a past event."""
     undone = find_undone_event(text, situation)
-    if undone is None:
-        return
+    if undone is None or re.search(r"\b(?:will not|won['’]t)\b", text):
+        return  # that is about what is to come
     day, event = undone.entry.day, undone.text.removesuffix(".")
     problem = f"that would undo an event of {format_date(day)} (“{event}”)"
     eve = day - timedelta(days=1)

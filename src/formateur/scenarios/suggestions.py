@@ -6,8 +6,10 @@ abstains, and so on. Each is ranked by the words that it shares with the typed o
 of the names it uses. The first is "The Sadrists' boycott … ends". `scenario` then tries them in
 that order, and offers those that can be assumed on the day. One that shares only a name with the
 typed sentence is never offered: "the AfD is banned" does not mean that it joins the cabinet.
+Nor is one that says the opposite.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from difflib import get_close_matches
@@ -21,7 +23,7 @@ from formateur.record.polity import Situation
 from formateur.record.state.party_names import fold_word, name_words
 from formateur.syntax.alliances import initials
 from formateur.syntax.grammar import TokenizedSentence
-from formateur.syntax.vocabulary import FILLERS, LINKING_WORDS, tokenize
+from formateur.syntax.vocabulary import FILLERS, LINKING_WORDS, stem, tokenize
 from formateur.voting.references import find_references
 
 # A sentence, the words that hint at it, and how many of the typed names it uses.
@@ -37,9 +39,13 @@ DROPPING = "drop end lift off abandon give relent reverse stop longer cancel min
 DEALING = "deal coalition agree form together govern team join sit"
 AGAINST = "against oppose reject block down no topple oust"
 BACKING = "back support endorse behind favour yes make elect prop stick stuck loyal"
+REFUSING = {*map(stem, f"{AGAINST} refuse veto rule exclude".split())}
+OPPOSITES = (("win survive", "lose"), ("join enter", "leave"), ("back endorse", "against"))
 # Words that any sentence may have, and that so hint at none.
 EMPTY_WORDS = (FILLERS | LINKING_WORDS) - {"no", "government", "cabinet", "coalition"}
-VERBS = {token.stem for token in tokenize(f"{LEAVING} {DEALING} {BACKING}")}
+# A name after one of these is not who acts: "five members cross the floor to Reform".
+BEFORE_OBJECT = {*map(stem, f"{LEAVING} {DEALING} {BACKING} to into for against".split())}
+NEGATION = re.compile(r"(?:\b(?:not|never|cannot|refuses? to)|n['’]t) (?:\w+ly |ever |be )?(\w+)")
 # What some parties may do, and words by which a typed sentence may hint at it.
 OF_PARTIES = {
     "leave the cabinet": f"{LEAVING} cabinet government coalition",
@@ -117,12 +123,15 @@ class TextMentions:
         The first run of names, as in "A, B and C", and those that come after further words.
     stems
         Those of its other words.
+    negated
+        The stem of the word after "not" or "never", if there is one.
     """
 
     subjects: list[NameInText] = field(default_factory=list)
     objects: list[NameInText] = field(default_factory=list)
     numbers: list[int] = field(default_factory=list)
     stems: set[str] = field(default_factory=set)
+    negated: str | None = None
 
 
 def _actors(names: Iterable[NameInText]) -> list[str]:
@@ -160,9 +169,26 @@ def rank_suggestions(
         suggestions.append(Suggestion(sentence, shared, names))
     for sentence, hints, names in _candidates(named, situation):
         stems = {token.stem for token in tokenize(hints) if token.folded not in EMPTY_WORDS}
-        if shared := len(stems & named.stems):
+        shared = len(stems & named.stems)
+        if shared and not _is_reversal(sentence, stems, named):
             suggestions.append(Suggestion(f"{capitalize(sentence)}.", shared, names))
     return sorted(suggestions, key=lambda item: -item.score)
+
+
+def _is_reversal(sentence: str, hints: set[str], named: TextMentions) -> bool:
+    """Return whether a ``sentence`` with these stems as ``hints`` says the opposite of the text."""
+    if sentence.endswith(" ends"):  # "will not boycott" does mean that the boycott ends
+        is_refusal = "refusal" in sentence
+        return is_refusal and named.negated is not None and named.negated not in REFUSING
+    if named.negated:
+        return named.negated in hints
+    offered = {token.stem for token in tokenize(sentence)}
+    for pair in OPPOSITES:
+        one, other = ({*map(stem, words.split())} for words in pair)
+        typed = (bool(named.stems & one), bool(named.stems & other))
+        if typed[0] != typed[1] and (bool(offered & other), bool(offered & one)) == typed:
+            return True
+    return False
 
 
 def find_mentions(text: str, situation: Situation) -> TextMentions:
@@ -172,6 +198,8 @@ def find_mentions(text: str, situation: Situation) -> TextMentions:
     sentence = TokenizedSentence(text, situation, lenient=True, is_assumption=True)
     named, position = TextMentions(), 0
     is_past_subject = is_joined = False
+    if negation := NEGATION.search(text):
+        named.negated = stem(negation[1])
     while position < len(sentence.tokens):
         token = sentence.tokens[position]
         if found := _name_at(sentence, position):
@@ -187,8 +215,9 @@ def find_mentions(text: str, situation: Situation) -> TextMentions:
         if numbers := sentence.match_slot("number", position):
             named.numbers.append(numbers[0][1])
         elif token.folded not in FILLERS | JOINERS:
-            named.stems.add(token.stem)
-            is_past_subject |= bool(named.subjects) or token.stem in VERBS
+            if token.folded not in ("will", "would"):  # which is not "willing"
+                named.stems.add(token.stem)
+            is_past_subject |= bool(named.subjects) or token.stem in BEFORE_OBJECT
         position += 1
     return named
 

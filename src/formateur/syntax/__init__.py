@@ -4,7 +4,8 @@ The same sentences are typed after ``add`` and ``--if``, and converted by ``chec
 ``parser`` is the entry point, and ``grammar`` defines the pattern language and its matcher. The
 ``*_patterns`` modules define the kinds of sentence, and the ``*_slots`` modules match the names,
 numbers and steps in them. ``normalization`` reduces a sentence of news prose to one that matches,
-and ``restatements`` finds the commitments that a sentence repeats or gives up.
+``unread_words`` and ``unread_figures`` say what it may drop, and ``restatements`` finds the
+commitments that a sentence repeats or gives up.
 """
 
 # Importing a module registers its slots and patterns; the manual lists them in this order.

@@ -7,10 +7,11 @@ from formateur.record.events import CabinetChange
 from formateur.record.model.commitments import Backs
 from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
+from formateur.record.state.chambers import UPPER
 from formateur.record.state.party_names import name_words
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
-from formateur.syntax.name_slots import person_name
+from formateur.syntax.name_slots import HEAD_OF_STATE, person_name
 from formateur.syntax.step_slots import (
     censure_without_successor,
     confidence_votes,
@@ -19,6 +20,8 @@ from formateur.syntax.step_slots import (
 )
 from formateur.syntax.vocabulary import DRAFT_WORDS, PORTFOLIOS, stem
 from formateur.voting.evaluation import quotas_of
+
+SETTING_WORDS = ("call", "set", "schedule", "announce", "date")
 
 
 @sentence_pattern(
@@ -283,8 +286,8 @@ def _has_portfolio(title: str) -> bool:
 
 @sentence_pattern(
     "Merz resigns.",
-    "{who:person} [and [all | entirety] [of] <cabinet>] <resign> [as {office:office}]",
-    "{office:office} [{who:person}] <resign>",
+    "{who:person} [and [all | entirety] [of] <cabinet>] <resign> [as {office:any_office}]",
+    "{office:any_office} [{who:person}] <resign>",
     "<cabinet> <resign>",
     (
         "{:authority} (accept | approve) "
@@ -293,13 +296,20 @@ def _has_portfolio(title: str) -> bool:
     ),
     "{who:person} (submit | tender | hand in) (<cabinet> resignation | resignation of <cabinet>)",
     fallback=True,
-    note="Or 'the government resigns'. The office is vacant, and the procedure to fill it begins.",
+    note="Or 'the government', 'the president'. The office is vacant, and is to be filled.",
 )
 def interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for the resignation of an office holder or of the whole government."""
     situation = sentence.situation
     holders = situation.state.holders
     leading_office = situation.procedure.leading_office or ""
+    if ruler := _head_of_state_meant(situation, slots):
+        office = situation.procedure.head_of_state_office
+        # Without an office of the rules, `oaths.complete_tenure` adds their title.
+        yield {"resigns": {"who": ruler, "offices": {office: "vacant"} if office else None}}
+        return
+    if slots.get("office") == HEAD_OF_STATE:
+        return
     if person_id := slots.get("who"):
         offices = [office for office, holder in holders.items() if holder == person_id]
     else:
@@ -319,6 +329,16 @@ def interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpret
             yield {"resigns": {"who": holders[office], "offices": {office: "vacant"}}}
         else:
             yield {"office": {office: "vacant"}}
+
+
+def _head_of_state_meant(situation: Situation, slots: Data) -> str | None:
+    """Return the head of state if ``slots`` name them, and no step of the rules has them."""
+    ruler = situation.head_of_state
+    if ruler in (*situation.state.holders.values(), situation.government.head):
+        return None
+    titles = (HEAD_OF_STATE, situation.procedure.head_of_state_office)
+    is_their_office = "office" not in slots or slots["office"] in titles
+    return ruler if slots and is_their_office and slots.get("who", ruler) == ruler else None
 
 
 def _describe_missing_holder(sentence: TokenizedSentence, slots: Data) -> str:
@@ -348,7 +368,7 @@ def _describe_missing_holder(sentence: TokenizedSentence, slots: Data) -> str:
     "The president dismisses Merz.",
     "({:authority} | {:court}) <dismiss> <government> [as {:office} | from office]",
     "{:head} (be <dismiss> [from office] | <dismiss> from office) {change=dismissed}",
-    "{:head} be <dismiss> [from office] by {by:text} {change=dismissed}",
+    "{:head} be <dismiss> [from office] by {by:doer} {change=dismissed}",
     "(<cabinet> (fall | collapse) | {:head} leave office) {change=ended}",
     "{:head} ((dies | died) {change=died} | be (killed | assassinated) {change=killed})",
     fallback=True,
@@ -380,15 +400,15 @@ def _name_head(sentence: TokenizedSentence) -> Data:
     "Merz is overthrown in a coup.",
     (
         "<government> be (overthrown | ousted | deposed | toppled) in [military] coup "
-        "[by {by:text}] {change=coup}"
+        "[by {by:doer}] {change=coup}"
     ),
     (
         "{:head} be (overthrown {change=overthrown} | impeached {change=impeached} "
         "| suspended from office {change=suspended} | acquitted {change=acquitted} "
         "| (deposed | ousted) as party leader {change=deposed}) "
-        "[by {by:text}]"
+        "[by {by:doer}]"
     ),
-    "{who:known_person} be reinstated [by {by:text}] {change=reinstated}",
+    "{who:known_person} be reinstated [by {by:doer}] {change=reinstated}",
     "{:head} (stay in office | withdraw resignation) {change=stays}",
     fallback=True,
     note=(
@@ -414,8 +434,9 @@ def _interpret_side(sentence: TokenizedSentence, slots: Data) -> Interpretations
 @sentence_pattern(
     "Merz offers to resign.",
     (
-        "({who:head} | <cabinet>) (<to resign> | will (submit | tender) <cabinet> resignation) "
-        "[as {:office}] [{:day}]"
+        "({who:head} | {who:ruler} | <cabinet>) "
+        "(<to resign> | will (submit | tender) <cabinet> resignation) "
+        "[as {:any_office}] [{:day}]"
     ),
     note="Or 'will resign'. That is news; the office is not vacant until it is done.",
 )
@@ -433,7 +454,7 @@ def _interpret_resignation_notice(sentence: TokenizedSentence, slots: Data) -> I
     (
         "[leaders of] {parties:signers} "
         "((sign | reach | strike | seal | conclude | agree [on | to]) "
-        "(~ (coalition | government) (deal | agreement | pact | treaty) "
+        "[<draft>] (~ (coalition | government) (deal | agreement | pact | treaty) "
         "| ~ (deal | agreement) (to govern | <to form> | on <cabinet>) "
         "| deal) "
         "| agree [in principle] (to form | on) <cabinet> "
@@ -592,17 +613,9 @@ def _interpret_constructive_vote(sentence: TokenizedSentence, slots: Data) -> In
         "({:parliament} ([be] dissolved | [vote to] dissolve [itself]) "
         "| ({:authority} | <government>) dissolve {:parliament}) "
         "[(for | [and] (call [for] | set | schedule)) "
-        "[early | snap | new] [general] election [[for] {election:day}]]"
+        "<election> [[for] {election:day}]]"
     ),
-    (
-        "{:parliament} be dissolved and [early | snap | new] [general] election "
-        "[be] (called | set) for {election:day}"
-    ),
-    (
-        "[there be | ({:authority} | <government>) call] "
-        "(early | snap | new | fresh) [general] election [[be] called | be held] "
-        "[[for] {election:day}]"
-    ),
+    "{:parliament} be dissolved and <election> [be] (called | set) for {election:day}",
     fallback=True,
     note=(
         "The government stays until a new one comes. Whether whoever did it had the right is not "
@@ -612,6 +625,9 @@ def _interpret_constructive_vote(sentence: TokenizedSentence, slots: Data) -> In
 def _interpret_dissolution(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the dissolution of parliament, as a step of the procedure if one is due."""
     situation = sentence.situation
+    for position in range(len(sentence.tokens)):
+        if any(chamber == UPPER for _, chamber in sentence.match_slot("chamber", position)):
+            raise ModelError("only the first chamber's dissolution is recorded; begin with 'Note:'")
     dissolution_ends = {
         name for name, end in situation.procedure.ends.items() if end.end == "dissolution"
     }
@@ -632,3 +648,27 @@ def _interpret_dissolution(sentence: TokenizedSentence, slots: Data) -> Interpre
         yield {"act": provided_acts[0]}
     else:
         yield {"dissolves": slots}
+
+
+@sentence_pattern(
+    "An early election is called for 28 September.",
+    (
+        "[there be | ({:authority} | <government>) (call | set | announce)] <election> "
+        "[[be] (called | set | scheduled | announced) | [will] be held] [[for] {election:day}]"
+    ),
+    "date of [next] <election> {election:day}",
+    fallback=True,
+    note="That sets its day, and dissolves nothing.",
+)
+def _interpret_election_call(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+    """Yield the day of an election; without one, ask whether parliament is dissolved."""
+    is_early = not {"early", "snap", "new", "fresh"}.isdisjoint(sentence.words)
+    is_set = any(stem(word) in sentence.stems for word in SETTING_WORDS)
+    if "election" in slots and (is_early or is_set):
+        yield {"scheduled": {"what": "election", "due": str(slots["election"])}}
+    elif is_early and sentence.is_assumption and not is_set:  # "What if there is a snap election?"
+        yield from _interpret_dissolution(sentence, slots)
+    elif is_early:
+        choices = ["Parliament is dissolved.", f"Note: {sentence.text}"]
+        question = "give the day for which it is called, or say whether parliament is dissolved:"
+        raise SentenceError(sentence.text, question, choices)

@@ -30,7 +30,7 @@ from formateur.syntax.grammar import (
     slot,
 )
 from formateur.syntax.name_slots import match_list
-from formateur.syntax.vocabulary import PARTY_DESCRIPTORS
+from formateur.syntax.vocabulary import COLOUR_WORDS, PARTY_DESCRIPTORS
 from formateur.voting.references import ReferenceKind
 
 ORDINALS = ("first", "second", "third", "fourth", "fifth")
@@ -45,6 +45,11 @@ CANDIDACY = (
     "| {of:actors} [{office:office}] candidate "
     "| anybody | anyone) "
     "[(as | for | to be | to become) {office:office} | <to form>]"
+)
+LED_CABINET = (
+    "<any cabinet> ((<led by> | under | with) {leader:would_be_head} "
+    "| ((led | headed) by | under) {of:actors}) "
+    "| [any] ({leader:would_be_head} [led] | {of:actors} led) <bare cabinet>"
 )
 MEMBERS = "(<members> | representatives | backbenchers | rebels | MKs | TDs | {chamber:senators})"
 VOTERS = (
@@ -95,15 +100,15 @@ def _with_enough_members(party: str, members: int, sentence: TokenizedSentence) 
 
 def _is_faction(sentence: TokenizedSentence, start: int, end: int) -> bool:
     """Return whether words may mean only part of a party: "SPD rebels", "centrist Democrats"."""
-    words = sentence.words[start:end]
-    is_described = words[0] in PARTY_DESCRIPTORS and not any(
+    first = sentence.skip_fillers(start)
+    words = sentence.words[first:end]
+    is_described = words[0] in PARTY_DESCRIPTORS | COLOUR_WORDS and not any(
         sentence.words[name_end] != "wing"
-        for name_end, _ in sentence.match_slot("known_actor", start)
+        for name_end, _ in sentence.match_slot("known_actor", first)
     )
-    is_name = end in dict(sentence.match_slot("speakers", start))
-    return (sentence.is_assumption and is_described and words[-1].endswith("s")) or (
-        not is_name and not {"rebels", "backbenchers"}.isdisjoint(words)
-    )
+    if end in dict(sentence.match_slot("speakers", start)):
+        return sentence.is_assumption and is_described and first == start and words[-1][-1] == "s"
+    return is_described or not {"rebels", "backbenchers"}.isdisjoint(words)
 
 
 @slot("chamber")
@@ -135,6 +140,11 @@ def match_candidacy(sentence: TokenizedSentence, position: int) -> Iterator[Matc
 
     The value holds the fields of a ``Candidacy``.
     """
+    # The government that is in office or in question is supported from outside instead.
+    in_question = sentence.match_ends("<cabinet>", position)
+    for end, leadership in sentence.match_slot("led_cabinet", position):
+        if end not in in_question:
+            yield end, leadership
     for end, slots in sentence.match(CANDIDACY, position):
         if "office" in slots:
             yield end, slots
@@ -142,6 +152,29 @@ def match_candidacy(sentence: TokenizedSentence, position: int) -> Iterator[Matc
             continue  # it might as well be a party or a law
         elif slots:
             yield end, slots | infer_office(slots.get("candidate", ()), sentence.situation)
+
+
+@slot("led_cabinet")
+def match_led_cabinet(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
+    """Match "a government led by Kickl" or "an FPÖ-led cabinet"; the value is a ``Candidacy``."""
+    for end, slots in sentence.match(LED_CABINET, position):
+        if "of" in slots:
+            yield end, slots | infer_office((), sentence.situation)
+        else:
+            yield end, slots["leader"]
+
+
+@slot("would_be_head")
+def match_would_be_head(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
+    """Match people as those who would lead a government; the value is a ``Candidacy``."""
+    situation = sentence.situation
+    for end, slots in sentence.match("{candidate:people} [as {office:office}]", position):
+        is_head = slots.get("office") in (None, situation.procedure.leading_office)
+        # After "with", an unknown name is as likely a party's.
+        may_be_party = sentence.is_assumption or sentence.words[position - 1] == "with"
+        is_unclear = may_be_party and _has_bare_new_name(slots["candidate"], sentence)
+        if is_head and ("office" in slots or not is_unclear):
+            yield end, infer_office((), situation) | slots
 
 
 def _has_bare_new_name(people: Iterable[str], sentence: TokenizedSentence) -> bool:
@@ -276,6 +309,8 @@ def interpret_commitment(kind: str, sentence: TokenizedSentence, slots: Data) ->
     if slots.pop("onward", None) and kind == "backs" and "second" in sentence.words:
         return  # "from the second ballot on" is a second choice
     event_kind = slots.pop("how", "commits")
+    if event_kind == "lifts" and slots.keys() & {"when", "unless", "until", "sitting", "ballots"}:
+        raise ModelError("a pledge ends whole and at once; say what is promised instead")
     if slots.get(kind) == "itself":
         slots[kind] = (
             [*sentence.situation.parties_of(slots["by"])] if kind == "together" else slots["by"]

@@ -23,6 +23,7 @@ up at each. Here "CDU" only describes Merz, who starts at position 3:
 [(5, 'merz')]
 """
 
+import calendar
 import re
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
@@ -41,11 +42,12 @@ from formateur.record.state.party_names import (
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX, find_person
 from formateur.syntax.alliances import find_alliance, groups_of_independents, parties_of_community
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
-from formateur.syntax.number_slots import is_number_word
 from formateur.syntax.vocabulary import (
     CHAMBER_PATTERN,
+    COLOUR_WORDS,
     FILLERS,
     GUARD_WORDS,
+    INTERIM_WORDS,
     LINKING_WORDS,
     NAME_PARTICLES,
     PARTY_DESCRIPTORS,
@@ -62,6 +64,7 @@ COUNTRY_WORDS = {
     "the United States": "american u s us", "Czechia": "republic", "Greece": "hellenic",
 }  # fmt: skip
 MAX_ADJECTIVES = 5
+HEAD_OF_STATE = "head of state"  # in place of an id, where the rules have no such office
 SPEAKER = "[parliament | parliamentary] speaker | (speaker | president | chairman) of {:parliament}"
 PREMIER = (
     "prime minister | premier | PM | head of government | prime ministerial post"
@@ -153,25 +156,16 @@ def match_adjectives(sentence: TokenizedSentence, position: int) -> Iterator[Mat
 def _is_ignorable(sentence: TokenizedSentence, position: int) -> bool:
     """Return whether the word at ``position`` is an adjective that can be skipped before a noun.
 
-    A strict sentence may skip only a few words, and an assumption only known descriptions. In news
-    prose any lower-case word is skipped, unless it looks like a verb or may change the meaning.
+    A strict sentence may skip only a few words, an assumption also known descriptions, and news
+    prose also words of colour. Any other may restrict the noun, as in "a symbolic vote".
     """
     word = sentence.words[position]
     if word in ("new", "next", "ruling", "governing"):
         return True
     if not sentence.lenient or not word or word in SIGNIFICANT_WORDS:
         return False
-    if word in DESCRIPTIVE_WORDS - FILLERS:
-        return True
-    if sentence.is_assumption or is_number_word(word):
-        return is_country_word(word, sentence.situation)
-    token = sentence.tokens[position]
-    follows_hyphen = sentence.text[: token.start].endswith("-")
-    # A participle is an adjective in "the embattled leader" and "left-leaning".
-    is_attributive = follows_hyphen or sentence.words[position - 1] in ("the", "a", "'s")
-    is_verb = re.search(r"[^su]s$", word) or (word.endswith(("ed", "ing")) and not is_attributive)
-    opens_compound = position == 0 and sentence.text[token.end :].startswith("-")
-    if not is_verb and (token.text.islower() or opens_compound):
+    is_colour = (word in COLOUR_WORDS or word in INTERIM_WORDS) and not sentence.is_assumption
+    if is_colour or word in DESCRIPTIVE_WORDS - FILLERS:
         return True
     return is_country_word(word, sentence.situation)
 
@@ -208,9 +202,22 @@ def _skip_description(sentence: TokenizedSentence, position: int) -> int | None:
         return position + 1
     if _is_title_connector(sentence, position):
         return position + 1
-    if not name_end and _is_ignorable(sentence, position):
+    if not name_end and (_is_ignorable(sentence, position) or _is_epithet(sentence, position)):
         return position + 1
     return None
+
+
+def _is_epithet(sentence: TokenizedSentence, position: int) -> bool:
+    """Return whether a report's word stands before a title and a name: "ousted premier Thaksin"."""
+    word = sentence.tokens[position].text
+    if sentence.is_assumption or not sentence.lenient or word in SIGNIFICANT_WORDS:
+        return False
+    end = position + 1
+    while sentence.words[end] in TITLES | PORTFOLIOS:
+        end += 1
+    if sentence.words[end - 1] not in TITLES or not sentence.words[end]:
+        return False
+    return is_name_part(sentence, end) and word.islower() and not word.endswith(("s", "ly"))
 
 
 def _is_title_connector(sentence: TokenizedSentence, position: int) -> bool:
@@ -465,7 +472,7 @@ def _match_new_person(sentence: TokenizedSentence, position: int) -> Iterator[Ma
         return
     name, words = sentence.text_between(position, end), sentence.words[position:end]
     is_chamber = any(word in name_words(CHAMBER_PATTERN) for word in words)
-    if name.isupper() or name.islower() or is_chamber:
+    if name.isupper() or name.islower() or is_chamber or name in calendar.day_name:
         return
     people = situation.party_names.people_by_words
     # "Marcos Jr" resembles "Marcos", but is somebody else.
@@ -568,6 +575,18 @@ def match_office(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
                 yield end, office_id
 
 
+@slot("any_office")
+def match_any_office(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
+    """Match an office; or else the head of state's title, with the value `HEAD_OF_STATE`."""
+    situation = sentence.situation
+    offices, ruler = sentence.match_slot("office", position), situation.period.file.head_of_state
+    if offices or ruler is None:
+        return offices
+    title = f"{OFFICE_PREFIX} ({escape_pattern(ruler.title)} | head of state) [of {{:country}}]"
+    office = situation.procedure.head_of_state_office or HEAD_OF_STATE
+    return [(end, office) for end in sentence.match_ends(title, position)]
+
+
 @slot("head")
 def match_head_of_government(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match the sitting or designated head of government, by name or title; the value is an id."""
@@ -582,13 +601,24 @@ def match_head_of_government(sentence: TokenizedSentence, position: int) -> Iter
             yield end, situation.government.head
 
 
+@slot("ruler")
+def match_head_of_state(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
+    """Match the head of state by name; the value is their id."""
+    people = sentence.match_slot("person", position)
+    return [match for match in people if match[1] == sentence.situation.head_of_state]
+
+
 @slot("whose")
 def match_government_qualifier(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match the words that say whose government is meant, such as "Dutch" or "SPD-led"."""
     situation = sentence.situation
-    cabinet_parties: set[str] = set()  # during a formation, any party's government may be meant
-    if not situation.awaits_government:
-        cabinet_parties.update(situation.parties_of(situation.cabinet.parties))
+    cabinet_parties = {*situation.parties_of(situation.cabinet.parties)}
+    if situation.awaits_government:  # the one that is being formed may be meant too
+        cabinet_parties.update(situation.parties_of(situation.incoming.parties))
+        named = [person for _, person in sentence.match_slot("person", 0)]
+        for person in (situation.formateur, *situation.nominees_in_question(), *named):
+            if known := situation.period.people.get(person or ""):
+                cabinet_parties.add(known.party or "")
     matches = sentence.match("{:country} | {:head} [led] | {of:actors} [led]", position)
     return [
         (end, None)

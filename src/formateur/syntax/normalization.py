@@ -1,7 +1,7 @@
 """Normalise a sentence of news prose: keep who did what, and drop when, why and with what result.
 
-Only wording that is known to be harmless is dropped. "Threatens to", "denies" and "may" never are,
-and a sentence with a condition is parsed whole or not at all.
+Only wording that is known to be harmless is dropped (``unread_words.py``). "Threatens to", "denies"
+and "may" never are, and a sentence with a condition is parsed whole or not at all.
 """
 
 import re
@@ -15,6 +15,7 @@ from formateur.record.polity import Situation
 from formateur.record.state.party_names import name_words
 from formateur.syntax.grammar import SENTENCE_PATTERNS
 from formateur.syntax.name_slots import is_country_word
+from formateur.syntax.unread_words import BESIDE_ANYTHING, BESIDE_DEED, LIMIT, may_go_unread
 from formateur.syntax.vocabulary import (
     LINKING_WORDS,
     PARTY_DESCRIPTORS,
@@ -26,7 +27,9 @@ from formateur.syntax.vocabulary import (
 from formateur.voting.scalars import parse_date
 
 # These regular expressions are compiled on first use, because loading a file needs none of them.
-DATELINE = r"^(?:[A-Z][A-Z ]{3,}(?:,[^:—–-]{0,20})?(?:\(\w+\))? ?[—–-]+|\w+:) +(?=[A-Z])"
+DATELINE = (
+    r"^(?:[A-Z][A-Z ]{3,}(?:,[^:—–-]{0,20})?(?:\(\w+\))? ?[—–-]+|\w+ \(\w+\) [—–-]|\w+:) +(?=[A-Z])"
+)
 INTRODUCTION = (
     r"^(?:In|At|On|After|Ahead|Amid|Despite|Due|With|By|Once|Today|Meanwhile|[A-Z][a-z]{2,}ing|"
     r"(?:\w+ ){0,3}(?i:hour|day|week|month|year)s? (?:after|before))\b[^,]*, "
@@ -43,11 +46,13 @@ ATTRIBUTION = (
     r"(?:it|he|she|they|(?:its|his|her) party)\b(?: (?:is|was)(?= \w+ing))?"
 )
 ASIDES = (
-    r" ?\([^)]*\)|[\"“”‘]|(?<= )'",
+    r" ?\((?![^)]*(?<![\w'’-])(?!(?:of|the|and|for)\b)[a-z])[^)]*\)",  # names, but not "(for now)"
+    r"[\"“”‘]|(?<= )'",
     ADVERBS,
     (
         r"\b(?:another|unopposed|"
-        r"for (?:the|a|his|her)? ?\w+ (?:time|session|term)|for now|"
+        r"for (?:the |a |his |her )?(?:\w+(?:st|nd|rd|th)|new|another) "
+        r"(?:consecutive |straight )?(?:time|term|(?<!first )session)|"
         r"\d+(?:st|nd|rd|th)(?= (?i:prime|president|chancellor)))\b"
     ),
     ATTRIBUTION,
@@ -59,42 +64,14 @@ ASIDES = (
     ),
 )
 NAME_WITH_ABBREVIATION = r"(?:[A-Z][\w'’-]* )+\(([^)]+)\)"
-APPOSITION = r", (?!and |or )[^,]*,(?= (?!and |or )[a-z])"
-# Where a sentence may be cut short: before a preposition or conjunction, unless what follows may
-# name another participant, an office or another place.
-CUT_POINT = (
-    r"[,;:] | [—–-] | (?:after|amid|amidst|over|following|because|due|despite|citing|ahead|before|"
-    r"while|just|less|(?:\w+ )?(?:hour|day|week|month|year)s?|during|but|that|which|when|upon|at|"
-    r"pending(?= an? (?:case|trial))|thanks|along|(?:succeed|replac|becom|consist|compris)ing|"
-    r"and(?= (?:[A-Z]\S+ )+(?:is|was) )|"
-    r"by|effective|earlier|as part|since|(?:[a-z]+ed|put forward|brought) (?:by|at|to)|"
-    r"(?:and|with|under)(?! the)(?= [a-z\d])|(?:on|between)(?= [a-z])|"
-    r"for(?= (?:an?|his|her|its|second|third|fourth|early|snap|\w+ing|\w+ly|alleged) )|"
-    r"to(?! form| be| the| [A-Z])|(?:to|from)(?= (?:the )?(?i:president|king|prime minister))|"
-    r"in(?! the (?:state|city|region|province))(?= [a-z\d]| Parl)|"
-    r"as(?! (?:\S+ ){0,2}(?:leader|chair))(?=(?: (?!of )\S+){1,4} [a-z]+(?:s|ed)\b))\b"
-)
+APPOSITION = r"(, (?!and |or )[^,]*),(?= (?!and |or )[a-z])"
 MAIN_CLAUSE_END = (
     r"; | (?:after|amid|following|because|despite|ahead of|before|while|over|but) |"
     r", (?:\w+ing|with|which) "
 )
-# Three kinds of cut that would change the meaning. They are searched for in "kept|dropped".
-OPINION_ON_ISSUE = (
-    r"\b(?:back|support|oppose|reject)\w* (?!.*\b(?:as|for|from|to|motion|vote)\b).*\|"
-    r"(?: over| on| in(?!.* vote)| at| with)"
-)
 HEDGE = (
     r"\b(?:may|might|could(?! not)|would have|threat\w+|urge[sd]?|den(?:y|ies|ied)|"
     r"consider(?:s|ing)|warn(?:s|ed)|reportedly)\b"
-)
-INCOMPLETE_CLAUSE = (
-    r"\b(?:comes?|came|deal|support|backing|(?:leaves?|left|quits?) (?:the )?parliament)\| "
-    r"(?!after|amid)"
-)
-QUALIFIER = (
-    r"\|,? (?:in principle"
-    r"|(?:in|on) an? (?:acting|interim|caretaker|temporary) (?:capacity|basis|role)"
-    r"|(?:to (?:lead|head)|at the head of) an? (?:interim|caretaker|transitional))"
 )
 FUTURE_CUE = (
     r"(?i)\b(?:will|would|to (?:hold|face|seek|resign|leave|quit)|"
@@ -172,16 +149,37 @@ def normalized_forms(text: str, situation: Situation) -> Iterator[tuple[str, str
     if re.search(DOUBT, text):
         return
     stripped = strip_asides(text, situation)
-    forms = (stripped, re.sub(APPOSITION, "", stripped, count=1), re.sub(APPOSITION, "", stripped))
-    for form in dict.fromkeys(forms):
+    shorter = [re.sub(APPOSITION, _drop_apposition, stripped, count=count) for count in (1, 0)]
+    for form in dict.fromkeys([stripped, *shorter]):
         yield form, ""
-        for cut in reversed([*re.finditer(f"(?={CUT_POINT})", form)]):
-            kept, dropped = form[: cut.start()], form[cut.start() :]
-            # "backs Merz over pensions" promises no vote.
-            if not re.search(
-                f"{OPINION_ON_ISSUE}|{INCOMPLETE_CLAUSE}|{QUALIFIER}", f"{kept}|{dropped}"
-            ):
-                yield kept, dropped.strip(" ,;:.")
+        for kept, dropped in split_endings(form):
+            if may_go_unread(kept, dropped):
+                yield kept, dropped
+
+
+def split_endings(text: str) -> Iterator[tuple[str, str]]:
+    """Yield each way to cut a text in two after a word, the longest first part first."""
+    for cut in reversed([*re.finditer(r"(?<=[^,;:])[,;:]? ", text)]):
+        yield text[: cut.start()], text[cut.start() :]
+
+
+def _drop_apposition(match: re.Match[str]) -> str:
+    """Return nothing for words between commas that only describe a name or give a reason."""
+    before, words = match.string[: match.start()], match[1]
+    describes = re.match(r", (?:an?|the|its|his|her|their|led by|[A-Z0-9]\S*)(?: |$)", words)
+    is_harmless = may_go_unread(before, words, is_promise=True)
+    return "" if is_harmless or (describes and not re.search(LIMIT, words)) else match[0]
+
+
+def _drop_introduction(match: re.Match[str], situation: Situation) -> str:
+    """Return nothing for opening words that only give the day, the country or a reason."""
+    words = _strip_past_dates(match[0]).strip(" ,")
+    if re.fullmatch(r"(?:Meanwhile|Today|On)?", words):
+        return ""
+    if re.fullmatch(r"In (?:the )?[A-Z]\S*(?: (?:and )?[A-Z]\S*)*", words):
+        return match[0] if _is_other_place(words, situation) else ""
+    is_harmless = may_go_unread("", f", {words[0].lower()}{words[1:]}", is_promise=True)
+    return "" if is_harmless or re.match(r"Speaking|Facing|Having", words) else match[0]
 
 
 def strip_asides(text: str, situation: Situation) -> str:
@@ -194,9 +192,7 @@ def strip_asides(text: str, situation: Situation) -> str:
         ),
         text,
     )
-    text = re.sub(
-        INTRODUCTION, lambda match: match[0] if _is_other_place(match[0], situation) else "", text
-    )
+    text = re.sub(INTRODUCTION, lambda match: _drop_introduction(match, situation), text)
     text = re.sub(
         r" in ([A-Z]\w+)(?: [A-Z]\w+)?\b(?:['’]s parliament|(?!['’]))",
         lambda match: match[0] if _is_other_place(f"In {match[1]}", situation) else "",
@@ -223,7 +219,8 @@ def _lowercase_headline(text: str) -> str:
     if re.search(r"\b[a-z]{5}", text):
         return text
     patterns = [
-        CUT_POINT,
+        BESIDE_ANYTHING,
+        BESIDE_DEED,
         *ASIDES,
         *SYNONYMS.values(),
         *(pattern.patterns for pattern in SENTENCE_PATTERNS),

@@ -7,6 +7,7 @@ from datetime import date
 from formateur.dates import DateMention, find_dates
 from formateur.formatting import NUMBER_WORDS
 from formateur.syntax.grammar import Data, Match, TokenizedSentence, slot
+from formateur.syntax.vocabulary import GUARD_WORDS, LINKING_WORDS, word_set
 from formateur.voting.scalars import YEARS
 
 VOTE_COUNT = (
@@ -20,6 +21,9 @@ VOTE_COUNT = (
     "| present {cell=present}) "
     "| {who:person} {n:number}"
 )
+CLAUSE_WORDS = (
+    LINKING_WORDS | GUARD_WORDS | word_set(", ( because following when except only pending")
+) - word_set("of and court parliament party cabinet government state upper deputy vice rebel")
 # A date without a year that lies further back than this means next year: "30 June" in November.
 RECENT_DAYS = 60
 NEGATIVE = re.compile(r"(?:^|\s)[-−]$")  # what stands before such a number
@@ -102,6 +106,15 @@ def match_text(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
         text = sentence.text_between(position, end)
         if sentence.words[end - 1] not in (",", ";", ":") and text.count("(") == text.count(")"):
             yield end, text
+
+
+@slot("doer")
+def match_doer(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
+    """Match who did something, such as "the Court of Appeal", but no clause that follows it."""
+    for end, text in sentence.match_slot("text", position):
+        if not CLAUSE_WORDS.isdisjoint(sentence.words[position:end]):
+            return
+        yield end, text
 
 
 @slot("counts")

@@ -21,8 +21,8 @@ If none does, the error names the first word that no pattern could pass, and loo
 that would work: with a typo corrected, or with some words dropped.
 
 The three entry points differ in what they forgive. `parse_sentence` forgives nothing.
-`parse_assumption` accepts titles and variant spellings. `parse_free_text` also ignores asides and
-trailing clauses, unless they have a figure.
+`parse_assumption` accepts titles and variant spellings. `parse_free_text` also ignores who said it,
+why and with what result, unless that has a figure.
 """
 
 import re
@@ -53,9 +53,11 @@ from formateur.syntax.normalization import (
     MAIN_CLAUSE_END,
     equivalent_forms,
     normalized_forms,
+    split_endings,
     strip_asides,
 )
 from formateur.syntax.unread_figures import dropped_dates, dropped_figures
+from formateur.syntax.unread_words import may_go_unread
 from formateur.syntax.vocabulary import (
     DRAFT_WORDS,
     FILLERS,
@@ -68,6 +70,7 @@ from formateur.syntax.vocabulary import (
 )
 
 ASSUMPTION = "assume"  # the key, in place of an event kind, of a rule change or a partial result
+PROMISES = {"commits", "changes", "lifts", "agreement"}  # the kinds of event that bind the future
 MAX_TOKENS = 150
 # Limits on the search for a suggestion by dropping words.
 MAX_SHORTENED_WORDS, MAX_GAP_WORDS = 30, 10
@@ -219,9 +222,9 @@ def parse_free_text(text: str, situation: Situation) -> ParsedSentence:
     ------
     SentenceError
         If no form of the sentence matches, or it contradicts the record, or is ambiguous; or if
-        a figure would be ignored.
+        a figure, or words that may restrict it, would be ignored.
     """
-    for form, unread in normalized_forms(text, situation):
+    for form, ending in normalized_forms(text, situation):
         try:
             parsed = _parse_unambiguous(form, situation, {}, lenient=True)
         except SentenceError as error:
@@ -229,11 +232,20 @@ def parse_free_text(text: str, situation: Situation) -> ParsedSentence:
             raise
         if parsed is None:
             continue
+        if ending and not may_go_unread(form, ending, is_promise=_is_promise(parsed)):
+            continue
+        unread = ending.strip(" ,;:.")
         dates = dropped_dates(text, form, unread, situation.requested_day or situation.day)
         if figures := dropped_figures(text, form, situation) + dates:
             raise _build_figure_error(text, figures, parsed, situation)
         return replace(parsed, unread=unread)
-    raise _build_syntax_error(text, situation)
+    raise _build_syntax_error(text, situation, lenient=True)
+
+
+def _is_promise(parsed: ParsedSentence) -> bool:
+    """Return whether a sentence says how parties will act: a pledge, a deal or outside support."""
+    event = parsed.events[0]
+    return bool(PROMISES & event.keys()) or event.get("cabinet", {}).get("do") == "support"
 
 
 def _build_figure_error(
@@ -477,7 +489,7 @@ def complete_sentence(text: str, situation: Situation) -> list[str]:
     return list(dict.fromkeys(completions))
 
 
-def _build_syntax_error(text: str, situation: Situation) -> SentenceError:
+def _build_syntax_error(text: str, situation: Situation, *, lenient: bool = False) -> SentenceError:
     """Return the error for a sentence that matches no pattern: where it fails, and a suggestion."""
     sentence, continuations = _parse_prefix(text, situation)
     token = sentence.tokens[sentence.furthest] if sentence.words[sentence.furthest] else None
@@ -490,6 +502,8 @@ def _build_syntax_error(text: str, situation: Situation) -> SentenceError:
             f"with {hedge[0]!r} it says nothing certain; say what was done, or begin with 'Note:'",
         )
     corrected = token and _parse_with_typo_fixed(text, token, continuations, situation)
+    if lenient and not corrected and (error := _build_unread_error(text, situation)):
+        return error
     if suggestion := corrected or _parse_with_words_dropped(text, situation):
         return SentenceError(
             text, f"{problem}; did you mean:", [suggestion.as_suggestion(situation)]
@@ -508,6 +522,33 @@ def _build_syntax_error(text: str, situation: Situation) -> SentenceError:
     if token and token.text[0].isupper() and any(party in continuations for party in parties):
         problem += f" (parties {suggest('', parties)})"
     return SentenceError(text, f"{problem}; {advice}")
+
+
+def _build_unread_error(text: str, situation: Situation) -> SentenceError | None:
+    """Return the error for a sentence that is understood but for one part; None if it is not."""
+    for rest, part in _without_one_part(text):
+        with suppress(SentenceError):
+            parsed = _parse_unambiguous(strip_asides(rest, situation), situation, {}, lenient=True)
+            if parsed is None or ASSUMPTION in parsed.events[0]:
+                continue
+            problem = f"“{part.strip(' ,;:.()')}” is not understood, and may change the meaning"
+            remedy = "use a form, or begin with 'Note:'"
+            if re.search(DOUBT, part):
+                return SentenceError(text, f"{problem}; {remedy}")
+            remedy = f"if it does, {remedy}; this would work without it:"
+            return SentenceError(text, f"{problem}; {remedy}", [parsed.as_suggestion(situation)])
+    return None
+
+
+def _without_one_part(text: str) -> Iterator[tuple[str, str]]:
+    """Yield a text without an opening, an insertion or an ending, each paired with that part."""
+    for pattern in (r"^[^,]*, ", r", [^,]*,", r" \([^)]*\)"):
+        for part in re.finditer(pattern, text):
+            yield text[: part.start()] + text[part.end() :], part[0]
+    for kept, ending in split_endings(text):
+        is_clause = re.match(r"[,;:]| (?!the |an? )[a-z]", ending)
+        if is_clause and len(kept.split()) <= MAX_SHORTENED_WORDS:
+            yield kept, ending
 
 
 def _parse_with_typo_fixed(
@@ -559,7 +600,7 @@ def _shortened_texts(words: list[str]) -> Iterator[str]:
             stem,
             GUARD_WORDS
             | DRAFT_WORDS
-            | {"fail", "decline", "leader", "temporarily", *INTERIM_WORDS},
+            | {"fail", "decline", "offer", "intend", "leader", "temporarily", *INTERIM_WORDS},
         )
     }
     for size in range(1, min(len(words) - 1, MAX_GAP_WORDS)):

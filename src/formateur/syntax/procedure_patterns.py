@@ -16,7 +16,7 @@ from formateur.record.state.situation_parts import steps_deciding_on
 from formateur.record.state.tenure import Tenure
 from formateur.syntax.commitment_patterns import infer_office
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
-from formateur.syntax.name_slots import name_with_party, person_name
+from formateur.syntax.name_slots import HEAD_OF_STATE, name_with_party, person_name
 from formateur.syntax.step_slots import (
     ballot_steps_for,
     confidence_votes,
@@ -63,7 +63,10 @@ def interpret_nomination(sentence: TokenizedSentence, slots: Data) -> Interpreta
 
 @sentence_pattern(
     "Merz no longer stands.",
-    "{candidate:person} (no longer stand | withdraw [candidacy | from race] | drop out) <because>",
+    (
+        "{candidate:person} (no longer stand | withdraw [candidacy | from ~ race] | drop out) "
+        "<because>"
+    ),
     note="A candidate withdraws.",
 )
 def interpret_candidate_withdrawal(sentence: TokenizedSentence, slots: Data) -> Interpretations:
@@ -648,14 +651,11 @@ def _interpret_vote_on_candidate(sentence: TokenizedSentence, slots: Data) -> In
 
 @sentence_pattern(
     "A vote of no confidence is announced.",
-    "{step:step} be (announced | moved | tabled | filed)",
+    "{step:step} be (announced | moved | tabled | filed | submitted) [by <movers>]",
     "<government> [will | to] (announce | call [for] | seek | ask for | face) {step:step}",
-    (
-        "({:speakers} | {:person} | [{:country}] ~ opposition [party | <members>]) "
-        "(file | submit | table | move | launch | present) {step:step}"
-    ),
+    "<movers> (file | submit | table | move | launch | present) {step:step}",
     fallback=True,
-    note="That is news; votes are counted once it has a day.",
+    note="Or 'is tabled by' parties. That is news; votes are counted once it has a day.",
 )
 def _interpret_announced_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a motion or confidence vote being announced without a date."""
@@ -747,6 +747,7 @@ def _interpret_ballot(sentence: TokenizedSentence, slots: Data) -> Interpretatio
         "<figures>"
     ),
     "{who:head} be (re elected | reelected)",
+    "{who:person} [be] ([re] elected | reelected) [as] {office:any_office}",
     "{who:person} (win | lose {outcome=failed}) investiture vote <figures>",
     "{:parliament} fail to (elect | choose) {office:office} {outcome=failed}",
     (
@@ -762,6 +763,10 @@ def _interpret_election_to_office(sentence: TokenizedSentence, slots: Data) -> I
     """Yield the event for a person being elected to an office, confirmed or rejected."""
     procedure = sentence.situation.procedure
     who, office = slots.get("who"), slots.get("office")
+    if office == HEAD_OF_STATE:
+        if "president" in sentence.words and not _interim_status(sentence):
+            yield {"elected": {"who": who}}
+        return
     if who and office == procedure.leading_office and _interim_status(sentence):
         _refuse_interim_mandate(sentence, who)
     if "who" not in slots:

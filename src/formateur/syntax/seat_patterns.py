@@ -112,8 +112,12 @@ def interpret_renaming(sentence: TokenizedSentence, slots: Data) -> Interpretati
     situation = sentence.situation
     if slots["renames"] not in situation.parties:
         raise ModelError(f"{situation.name(slots['renames'])} is a bloc; name a party")
-    if other := situation.party_names.by_words.get(name_words(slots["name"])):
-        taken = situation.name_with_article(other[0])
+    namesakes = situation.party_names.by_words.get(name_words(slots["name"]), ())
+    others = [party for party in namesakes if party != slots["renames"]]
+    if slots["name"] == situation.name(slots["renames"]):
+        raise ModelError("that is its name already; give the new one")
+    if others:
+        taken = situation.name_with_article(others[0])
         raise ModelError(f"that is a name of {taken} already; if two parties unite, say 'merges'")
     yield {"party": slots}
 

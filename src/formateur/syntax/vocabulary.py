@@ -27,13 +27,23 @@ TITLES = word_set("""
     lawmaker senator candidate nominee designate mr mrs ms dr former ex outgoing incumbent caretaker
     acting interim new next veteran billionaire cleric economist prof sir emir elect founder
     democrat army commander ally rival politician businessman longtime embattled first
-    current executive judge banker
+    current executive judge banker chairperson
 """)
 PARTY_DESCRIPTORS = word_set("""
     far centre center left right wing hard ultra centrist leftist conservative liberal socialist
     nationalist populist ultranationalist orthodox separatist shiite shia sunni kurdish catalan
     basque pro european western ruling nationalists islamist separatists governing opposition main
     largest biggest second junior grand key small political party parties partner coalition
+""")
+# Adjectives that only add colour to a government, a vote or a party.
+COLOUR_WORDS = word_set("""
+    fragile shaky embattled beleaguered troubled fractious divided unpopular young fresh historic
+    crucial crunch key close tight narrow knife edge surprise long awaited expected formal official
+    minority majority broad way member month year old day leaning led backed
+    newly elected appointed named sworn joint own final federal general parliamentary legislative
+    presidential ministerial military junta eurosceptic radical extreme neo religious secular green
+    communist christian democratic republican reformist progressive smaller smallest larger allied
+    third fourth fifth sixth latest successive consecutive power sharing unity technocratic
 """)
 PORTFOLIOS = word_set("""
     deputy vice foreign internal home affairs finance interior defence defense justice health
@@ -95,14 +105,14 @@ SYNONYMS = {
     "will": "[will | [be set] to | (agree | decide | announce | vote | vow | promise | pledge) to]",
     "cabinet": (
         "[{:whose}] ~ "
-        "(cabinet "
-        "| government [of national unity] "
-        "| administration "
-        "| coalition [government] "
-        "| (ruling | governing) alliance) "
-        "[(of | [to be] (led | headed | proposed | formed) by) ({:head} | {:actor}) "
-        "| of {:country}]"
+        "(<bare cabinet> | government of national unity | (ruling | governing) alliance) "
+        "[<led by> {:whose}]"
     ),
+    "bare cabinet": "(cabinet | government | administration | coalition [government])",
+    "led by": "(of | [to be] (led | headed | proposed | formed) by)",
+    # What a party refuses is every government: one of a certain kind would be a narrower pledge.
+    "any cabinet": "[any] [{:country}] [new | next | future | ruling | governing] <bare cabinet>",
+    "take part in": "(join | enter | form | (take part | participate | serve | sit) in)",
     "government": "(<cabinet> | {:head} [and <cabinet> | ministry])",
     "members": "(members | lawmakers | deputies | legislators | MPs | MP)",
     "resign": (
@@ -114,6 +124,8 @@ SYNONYMS = {
         "| (offer | announce) [upcoming] resignation"
     ),
     "dismiss": "(dismiss | fire | sack | remove)",
+    "election": "[early | snap | new | fresh] [general | parliamentary] election",
+    "movers": "({by:actors} | {by:anybodies} | [{:country}] ~ opposition [party | <members>])",
     "mandate": "~ (mandate | task | charge) [unfulfilled] [<to form>]",
     "to form": (
         "(to | with | of | for) [(try | seek) (to | and)] "
@@ -141,6 +153,7 @@ SYNONYMS = {
         "(cabinet | coalition | [coalition] government) "
         "of {cabinet:actors}] [<supported by> {support:actors} [from outside]]"
     ),
+    "draft": " | ".join(sorted(DRAFT_WORDS)),
     "interim": " | ".join(INTERIM_WORDS),
     "for now": (
         "(in | on | to (lead | head) | [at head] of) <interim> "

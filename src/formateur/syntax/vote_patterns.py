@@ -117,7 +117,7 @@ def _interpret_general_vote(sentence: TokenizedSentence, slots: Data) -> Interpr
         "| abstain (on | in | from) {votes=abstain} "
         "| ((be absent | stay away) from | miss | skip | boycott) {votes=absent}) {motion:motion} "
         "| <not> (vote for | back | support) {motion:motion} ({votes=against} | {votes=abstain}) "
-        f"| ({VOTES_TO}) {{votes=for}}) [in {{chamber:chamber}}] {TERMS}"
+        f"| ({VOTES_TO}) {{votes=for}} {{is_verb=yes}}) [in {{chamber:chamber}}] {TERMS}"
     ),
     note=(
         "Or 'votes against the budget', 'abstains on the bill'; also the motion of confidence, the "
@@ -126,10 +126,23 @@ def _interpret_general_vote(sentence: TokenizedSentence, slots: Data) -> Interpr
 )
 def _interpret_vote_on_motion(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the commitment to vote in one way on a motion."""
+    if slots.pop("is_verb", None) and _tells_deed(sentence):
+        return
     motion = motion_in_question(slots["motion"], sentence)
     # A boycott of the investiture has a commitment of its own.
     if motion or slots["votes"] != "absent" or {"absent", "miss"} & {*sentence.stems}:
         yield from interpret_commitment("votes", sentence, {**slots, "motion": motion})
+
+
+def _tells_deed(sentence: TokenizedSentence) -> bool:
+    """Return whether "dissolves" or "topples" is somebody's own act, and not a party's vote."""
+    if stem("vote") in sentence.stems:
+        return False
+    is_named = bool(sentence.match_slot("person", 0))
+    if stem("dissolve") not in sentence.stems:  # in a scenario a leader stands for the party
+        return is_named and not (sentence.is_assumption or sentence.match_slot("actors", 0))
+    is_person = is_named and (sentence.leaders_stand_in or not sentence.match_slot("actors", 0))
+    return is_person or not {"dissolves", "dissolved"}.isdisjoint(sentence.words)
 
 
 def motion_in_question(motion: DecisionKind, sentence: TokenizedSentence) -> DecisionKind | None:

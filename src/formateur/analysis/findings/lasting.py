@@ -44,6 +44,17 @@ def find_stayed_dissolution(situation: Situation) -> LastingFact | None:
     return None
 
 
+def upset_elections(situation: Situation) -> list[Entry]:
+    """Return the dates of presidential elections that were set before the president resigned."""
+    days = [entry.day for entry in situation.valid_entries if _has_left_state(entry, situation)]
+    return [
+        entry
+        for entry in situation.schedule
+        if getattr(entry.what, "what", None) == "presidential election"
+        and entry.day < max(days, default=date.min)
+    ]
+
+
 def _stays(situation: Situation) -> Iterator[Entry]:
     """Yield each stay until its last day, or until its court annuls an act or dismisses a suit."""
     have_judged = set()
@@ -79,11 +90,19 @@ def _departures(situation: Situation) -> Iterator[Entry]:
                 if is_holder and is_suspended and not is_deputy_step(office, procedure):
                     yield entry
             case events.Resignation(offices=offices) if procedure.leading_office not in offices:
-                if any(map(situation.is_vacant, offices)):
+                if any(map(situation.is_vacant, offices)) or _has_left_state(entry, situation):
                     yield entry
             case events.Notice(final=True) if setback and setback.entry == entry:
                 if setback.head == situation.government.head:
                     yield entry
+
+
+def _has_left_state(entry: Entry, situation: Situation) -> bool:
+    """Return whether a user's ``entry`` has the head of state resign, and none has followed."""
+    event, office = entry.what, situation.period.file.head_of_state
+    if not (isinstance(event, events.Resignation) and entry.is_own and office):
+        return False
+    return event.title == office.title and situation.head_of_state is None
 
 
 def _motions(situation: Situation) -> Iterator[Entry]:

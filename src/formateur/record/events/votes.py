@@ -21,7 +21,7 @@ from formateur.constitution.step_text import acting_body, step_label, verb_phras
 from formateur.constitution.steps import MOTION_PREFIX, Motion, Step
 from formateur.errors import suggest
 from formateur.formatting import format_date, join_list, past_tense
-from formateur.record.descriptions import describe_person
+from formateur.record.descriptions import describe_names, describe_person
 from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
@@ -36,6 +36,7 @@ from formateur.voting.references import (
     PersonId,
     ReferenceKind,
     SelfChecked,
+    SomebodyId,
     StepId,
     VotedFor,
     VoteId,
@@ -402,6 +403,8 @@ class Announcement(EventBody):
     """The step, or a motion: motions.ID."""
     ends: Literal["withdrawn", "dismissed"] | None = None
     """withdrawn by its movers, or dismissed by the chair or a court."""
+    by: tuple[SomebodyId, ...] = ()
+    """The parties or people who move it."""
 
     def check(self, inspection: "Inspection") -> None:
         pending = pending_motions(inspection.builder.situation())
@@ -419,7 +422,10 @@ class Announcement(EventBody):
             builder.end_votes_on(decided, entry)
 
     def describe(self, situation: Situation) -> str:
-        return f"{step_label(situation.procedure, self.step)} is {self.ends or 'announced'}"
+        vote = step_label(situation.procedure, self.step)
+        if self.by and not self.ends:
+            return f"{vote} is tabled by {describe_names(self.by, situation)}"
+        return f"{vote} is {self.ends or 'announced'}"
 
 
 def pending_motions(situation: Situation) -> dict[str, Entry]:

@@ -141,6 +141,8 @@ class Refuses(Commitment):
             "(refuse | reject | oppose | rule out | vote against | vote no to | "
             "<not> (back | support | vote for)) {refuses}"
         ),
+        "(<not> [<take part in> | back | support] | stay out of | sit in no) {refuses:led_cabinet}",
+        "<not> (govern | work | cooperate | serve) (with | under) {refuses:would_be_head}",
     )
 
     refuses: Candidacy
@@ -243,8 +245,8 @@ class NeverWith(Commitment):
     CONCESSION_TEMPLATE = "accept a government with {never_with:or}"
     SYNONYM_PATTERNS = (
         (
-            "<not> (govern | work | cooperate | [join | form | enter] [any] <cabinet> [talks]) "
-            "with {never_with}"
+            "<not> (govern | work | cooperate | [<take part in>] <any cabinet> [talks]) "
+            "(with | that (include | contain) | including) {never_with}"
         ),
         "rule out {never_with}",
         "sit in no cabinet with {never_with} {cabinet_only=true}",
@@ -373,7 +375,7 @@ class Opposition(Commitment):
     SYNONYM_PATTERNS = (
         "(stay in | remain in | sit in | go into | move into) opposition {opposition=free}",
         "(stay in | go into) opposition and vote against the government {opposition=against}",
-        "(<not> (join | enter | take part in) | stay out of) [any] <cabinet> {opposition=free}",
+        "(<not> (join | enter | take part in) | stay out of) <any cabinet> {opposition=free}",
     )
 
     opposition: Literal["against", "free"]

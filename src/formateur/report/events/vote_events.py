@@ -279,6 +279,9 @@ def candidate_news(today: EventDay, event: EventBody) -> Iterator[News]:
         case events.Attempts():
             arguments = vote_arguments(today.situation, event.step)
             yield news_item(Weight.PROCEDURE, "attempts", number=event.failed, **arguments)
+        case Announcement() if event.by:
+            vote, by = step_label(procedure, event.step), names.parties(event.by)
+            yield news_item(Weight.VOTE, "tabled", vote=vote, by=by)
         case Announcement():
             vote = step_label(procedure, event.step)
             yield news_item(Weight.PROCEDURE, "called", vote=vote, day=None, cancels=False)

@@ -49,6 +49,7 @@ from formateur.analysis.findings.government import (
     has_countable_cabinet,
 )
 from formateur.analysis.findings.key_vote import KeyVote, votes_won
+from formateur.analysis.findings.lasting import upset_elections
 from formateur.analysis.findings.negotiations import (
     CoalitionTalks,
     LargestParty,
@@ -88,6 +89,7 @@ from formateur.record.events import (
     GovernmentChange,
     PutForward,
     Ruling,
+    Scheduled,
     Suspension,
     Talks,
 )
@@ -95,7 +97,7 @@ from formateur.record.model.event import Aspect, Entry
 from formateur.record.polity import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import RecordedBallot
-from formateur.report.document.messages import phrase
+from formateur.report.document.messages import format_due, phrase
 from formateur.report.document.sections import SeatCount, Sentence, Tag
 from formateur.report.events.cabinet_events import LONG_WAIT, days_to_last_step
 from formateur.report.events.dispute_events import announces_date
@@ -232,6 +234,7 @@ class Outlook:
     def _drafts(self) -> list[Draft]:
         """The sentences of the lead: the opening, the reasons for a wait, and the closing."""
         marked_first, marked_last = self._marked_news()
+        marked_first = self._election_call + marked_first
         opening = self._opening(marked_first)
         opening += self._hurdle
         if not self._opens_with_turn:  # here they tell how it came about, so the cause comes first
@@ -386,7 +389,24 @@ class Outlook:
             closing.append(election)
         if pressure := lead_dates.outside_pressure(self.situation):
             closing.append(pressure)
+        # A date that is the day's news is told once, and one that a resignation upsets not at all.
+        spent = [message.entries[0] for message in self._election_call]
+        for entry in spent + upset_elections(self.situation):
+            closing = [message for message in closing if entry not in message.entries]
         return closing
+
+    @cached_property
+    def _election_call(self) -> list[Draft]:
+        """The news that an election has got its day, if the user has entered that for today."""
+        situation, names = self.situation, Names(self.situation)
+        if situation.requested_day or situation.state.dissolution:  # the state of play has it
+            return []
+        for entry in situation.schedule:
+            is_todays = entry.is_own and entry.day == situation.day and not entry.event.observed
+            if is_todays and isinstance(entry.what, Scheduled) and entry.what.polling_day:
+                day = format_due(entry.what.due.last_day, entry.what.due.precision, entry.day)
+                return [draft("news-election-set", entry, day=day, date=names.date_of(entry))]
+        return []
 
     def _marked_news(self) -> tuple[list[Draft], list[Draft]]:
         """Return the marked news to tell before the state of play, and that to tell after it.

@@ -220,6 +220,7 @@ forms:
     title: A motion is tabled, or dropped
     first:
       step: The vote, which has no day yet
+      by: Who tables it
       ends: If it ends without a vote
   attempts:
     title: The number of failed attempts

@@ -240,6 +240,8 @@ news-confidence-vote = { $motion ->
     [censure] a no-confidence vote
    *[confidence] a confidence vote
 }
+news-tabled = { $by } tabled { $vote }{ news-in-country }{ common-on-date }.
+news-election-set = { common-date-first }the next { common-parliamentary } election{ news-in-country } was set for { $day }.
 news-called = { $day ->
     [none] { $vote } was announced{ news-in-country }{ common-on-date }
    *[other] { $cancels ->
