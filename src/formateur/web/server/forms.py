@@ -15,7 +15,6 @@ from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40
 MAX_ENDED = 100  # pledges and disputes that end with one event
 MAX_TICKED = 500  # countries, or changes that an update offers
-MAX_TABLE_TEXT = 950_000  # bytes; a field of a form may have a megabyte
 MAX_TYPED = 2000  # characters; an election has dozens of parties
 
 Name = Annotated[str, Field(max_length=MAX_NAME)]
