@@ -120,6 +120,7 @@ def below(first: str, second: str, old: str = "{party},{old}", new: str = "{part
 RUNNING_COUNTS = {
     "years": beside("Party,Seats 2024,Seats 2025"),
     "bare years": beside("Party,2024,2025"),
+    "years within words": beside("Party,NR2024,NR2025"),
     "a bare year": beside("Party,Seats 2024,2025"),
     "words": beside("Party,Previous seats,Seats"),
     "German words": beside("Partei,Mandate bisher,Mandate neu"),
@@ -134,6 +135,8 @@ TWO_READINGS = {
     "unknown words": beside("Party,Then,Now"),
     "one heading twice": beside("Party,Seats,Seats"),
     "seats, and a full column": beside("Party,Then,Seats"),
+    "seats, and a running count": beside("Party,Seats,Called so far"),
+    "the last count": beside("Party,Seats held,Seats at the last count"),
     "two earlier years": beside("Party,Seats 2019,Seats 2024"),
     "won, and with leads": beside("Party,Total,Won,Leading", "{party},{old},{new},9"),
     "rows of two times": below("Time,Party,Seats", "", "20:00,{party},{new}", "23:00,{party},{old}").replace("\n\n", "\n"),

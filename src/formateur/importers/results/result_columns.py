@@ -25,6 +25,7 @@ from formateur.editing.elections import elected_chamber
 from formateur.editing.party_matching import PartyMatcher
 from formateur.errors import Choice, FormateurError, OpenQuestionError, suggest
 from formateur.importers.results.result_headings import (
+    COUNT_HEADING,
     NO_SEAT_HEADING,
     NOT_WON_HEADING,
     OTHER_PARTY_HEADING,
@@ -241,8 +242,8 @@ def _rivals_named(table: ResultTable, columns: ResultColumns, size: int) -> bool
     """Return whether some ``columns`` may be the result, although others are headed as seats."""
     if columns.seats is None:
         return table.total(columns) == size
-    has_year = bool(YEAR.search(table.heading_of(columns)))
-    return _is_named(table, columns) or has_year or fits(table.total(columns), size)
+    is_count = bool(COUNT_HEADING.search(heading_words(table.heading_of(columns))))
+    return _is_named(table, columns) or is_count or fits(table.total(columns), size)
 
 
 def _decide(

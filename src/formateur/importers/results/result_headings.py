@@ -25,10 +25,15 @@ VOTE_HEADING = re.compile(
     r"|stimm|stemm|voix|suffrag|rost|g.os|hlas|szavaz|aani|haal|голос|ψηφ|票|קולות"
 )
 NO_SEAT_HEADING = re.compile(
-    r"%|\+|±|per ?cent|pro[zc]ent|share|change|diff|gain|los[st]|prev|before|\blast\b|vorperiode"
-    r"|bisher|vorher|sortant|outgoing|dissolution|contested|candidates|\b(id|nr|no|code|rank)\b"
+    r"%|\+|±|per ?cent|pro[zc]ent|share|change|diff|gain|los[st]|prev|before|\blast\b(?! count)"
+    r"|vorperiode|bisher|vorher|sortant|outgoing|dissolution|contested|candidates"
+    r"|\b(id|nr|no|code|rank)\b"
 )
 NOT_WON_HEADING = re.compile(r"lead|ahead|project|forecast|exit ?poll|prognos|estimat")
+COUNT_HEADING = re.compile(  # no word for seats, but it may head tonight's
+    r"result|ergebnis|uitslag|count(?![ry])|called|declared|so far|\b(now|new|neu)\b|tonight|live"
+    r"|final|provisional|aktuell|(?<!\d)(19|20)\d\d(?!\d)"
+)
 TOTAL_HEADING = re.compile(r"total|gesamt|\ball\b|\bsum|celkem|razem")
 # Patterns for a whole cell. A mark says no more than its heading does.
 WON = re.compile(r"won|win|winner|elected|elue?|gewahlt|eleit[oa]|elect[oa]|elett[oa]|gekozen")

@@ -19,7 +19,7 @@ Rows = list[list[str]]
 NO_NAME = "(no name)"  # for a row whose party's cell is empty
 MAX_SEATS = 9999
 NUMBER = re.compile(r"\(?[-+−–±]? ?\d[\d.,' ]*%?\)?")
-YEAR = re.compile(r"\b(?:19|20)\d\d\b")
+YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
 # "12", also with its change or the chamber's size behind it; or a mark for none.
 SEATS = re.compile(r"(\d[\d.,]*)\*?(?: ?\(.*\)| ?/ ?\d+| seats?)?|[-–—.]*|(?i:n/?a|nan)")
 

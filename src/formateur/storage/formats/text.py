@@ -3,7 +3,8 @@
 from formateur.errors import FormateurError, file_error
 
 # A few lines say little about their encoding, and each further candidate misreads more of them.
-DETECTED = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252", "cp1250")
+CODE_PAGES = ("cp1252", "cp1250")
+DETECTED = ("ascii", "utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", *CODE_PAGES)
 
 
 def decode(content: bytes, source: object, encoding: str | None = None) -> tuple[str, str]:
@@ -31,4 +32,4 @@ def decode(content: bytes, source: object, encoding: str | None = None) -> tuple
     )["encoding"]
     if found is None:
         raise file_error(source, "is no text; save it as CSV in UTF-8")
-    return content.decode(found, "replace"), "" if found.startswith("utf") else found
+    return content.decode(found, "replace"), found if found in CODE_PAGES else ""
