@@ -251,9 +251,23 @@ def test_own_files_are_read_as_a_spreadsheet_saves_them_again(seed: int) -> None
     names = [["name", "party"], ["Grüne Liste", "gruene"], ["Reds, The", "spo"]]
     for path, rows in ((user_poll_file("austria"), polls), (alias_file("austria"), names)):
         path.parent.mkdir(parents=True)
-        path.write_bytes(as_csv(rng.choice([CHANGES[0], CHANGES[2], list])(rows), rng))
+        path.write_bytes(as_csv(rng.choice([CHANGES[0], *CHANGES[2:]])(rows), rng))
     assert user_polls("austria") == POLLS
     assert read_aliases("austria") == dict(names[1:])
+
+
+def test_a_column_that_the_user_has_added_outlasts_the_next_import() -> None:
+    polls = "date,pollster,sample_size,credit,spo,remarks\n2025-12-03,A,,,30,by phone\n"
+    names = "name,party,remarks\nReds,spo,by phone\n"
+    for path, text in ((user_poll_file("austria"), polls), (alias_file("austria"), names)):
+        path.parent.mkdir(parents=True)
+        path.write_text(text, "utf-8")
+    add_user_polls("austria", POLLS[1:])
+    save_aliases("austria", {"Blues": "fpo"})
+    assert user_polls("austria") == [Poll(EARLY, "A", {"spo": 30}), POLLS[1]]
+    for path in (user_poll_file("austria"), alias_file("austria")):
+        rows = csv.DictReader(io.StringIO(path.read_text("utf-8")))
+        assert [row["remarks"] for row in rows] == ["by phone", ""]
 
 
 @pytest.mark.parametrize("name", ["=1+1", "+Europa", "@home", "-x"])

@@ -115,8 +115,7 @@ class RecordTable:
                 cells.setdefault("country", country)
                 imported.rows.append(Row(cells, block.source, line))
             else:
-                message = f"has {len(row)} cells for {len(columns)} columns; give one for each"
-                problems.append(Problem(block.source, line, 1, "row", message))
+                problems.append(block.misfit(line))
         return problems
 
     def _new_names(self, rows: Sequence[Row], today: date) -> Iterator[str]:

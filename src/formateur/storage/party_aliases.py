@@ -4,9 +4,9 @@ The file stands apart from the record and holds ids, which are stable, so it out
 """
 
 from collections.abc import Mapping
+from itertools import chain
 from pathlib import Path
 
-from formateur.errors import file_error
 from formateur.record.catalog.library import user_folder
 from formateur.record.state.party_names import name_words
 from formateur.storage.formats.atomic_write import save
@@ -24,18 +24,13 @@ def alias_file(polity_id: str) -> Path:
 
 def read_aliases(polity_id: str) -> dict[str, str]:
     """Return the party that each remembered name means; raise `RecordError` for a damaged file."""
-    path = alias_file(polity_id)
+    return {row["name"]: row["party"] for row in _read_rows(alias_file(polity_id))}
+
+
+def _read_rows(path: Path) -> list[dict[str, str]]:
     if not path.is_file():
-        return {}
-    aliases = {}
-    for block in read_sheet(path.read_bytes(), str(path)).blocks(COLUMNS.count):
-        if [*map(str.lower, block.headings[:2])] != COLUMNS:
-            raise file_error(path, f"has no headings; make its first line {','.join(COLUMNS)!r}")
-        for line, row in block.body.items():
-            if len(row) < len(COLUMNS) or any(row[len(block.headings) :]):
-                raise file_error(path, f"needs a name and a party in line {line}")
-            aliases[row[0]] = row[1]
-    return aliases
+        return []
+    return [*read_sheet(path.read_bytes(), str(path)).records(COLUMNS).values()]
 
 
 def find_alias(aliases: Mapping[str, str], *names: str) -> str | None:
@@ -57,9 +52,12 @@ def save_aliases(polity_id: str, aliases: Mapping[str, str]) -> None:
     """
 
     def merged_text() -> str:
-        kept = [row for row in read_aliases(polity_id).items() if not find_alias(aliases, row[0])]
-        added = [(name, party) for name, party in aliases.items() if party != NEW_PARTY]
-        return write_csv([COLUMNS, *kept, *added])
+        rows = [row for row in _read_rows(path) if not find_alias(aliases, row["name"])]
+        for name, party in aliases.items():
+            if party != NEW_PARTY:
+                rows.append({"name": name, "party": party})
+        columns = [*dict.fromkeys(chain(COLUMNS, *rows))]  # with any that the user has added
+        return write_csv([columns, *(map(row.get, columns) for row in rows)])
 
     path = alias_file(polity_id)
     path.parent.mkdir(parents=True, exist_ok=True)

@@ -9,9 +9,11 @@ has corrected the figures; so all that it holds stays the user's.
 """
 
 import csv
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import chain
 from pathlib import Path
 
 from formateur.errors import OpenQuestionError, Problem, RecordError, file_error
@@ -29,8 +31,10 @@ from formateur.storage.formats.cell_values import (
 from formateur.storage.formats.csv_format import write_csv
 from formateur.storage.formats.sheets import Sheet, parse_sheet, read_sheet
 
+Notes = dict[str, str]  # the cells of a poll in columns of text that the user has added
 SHIPPED_POLLS = LIBRARY / "polls"
 POLL_COLUMNS = ("date", "pollster", "sample_size", "credit")
+SHARE = re.compile(r"-?\d[\d.,e% -]*")  # a column without any such cell has the user's notes
 AVERAGE_COLUMNS = ("date", "pollsters", "newest", "mean_age_days")
 DAWUM_CREDIT = "Data from dawum.de, Open Database License"
 SWEDISH_POLLS_CREDIT = "Data from SwedishPolls by Måns Magnusson, CC0"
@@ -61,7 +65,9 @@ def shipped_polls(polity_id: str) -> list[Poll]:
     ('Data from dawum.de, Open Database License', [])
     """
     path = SHIPPED_POLLS / f"{polity_id}.newest.csv"
-    return _parse_polls(parse_sheet(path.read_text("utf-8"), str(path))) if path.is_file() else []
+    if not path.is_file():
+        return []
+    return [poll for poll, _ in _parse_polls(parse_sheet(path.read_text("utf-8"), str(path)))]
 
 
 def public_source(polity: Polity) -> str | None:
@@ -138,7 +144,7 @@ def own_polls(polity_id: str, first: date = date.min, last: date = date.max) -> 
 
 
 def _read_user_file(path: Path, polity_id: str, first: date, last: date) -> list[Poll]:
-    polls = [poll for poll in _read_polls(path) if first <= poll.published <= last]
+    polls = [poll for poll, _ in _read_polls(path) if first <= poll.published <= last]
     if not (polls and user_record(polity_id).is_file()):
         return polls
     ids = load_polity(polity_id).own_party_ids  # a newer record may have the user's new parties
@@ -168,8 +174,9 @@ def add_user_polls(polity_id: str, polls: Iterable[Poll], *, are_fetched: bool =
     new = {poll.key: poll for poll in polls}
 
     def merged_text() -> str:
-        others = [poll for poll in _read_polls(path) if poll.key not in new]
-        return format_polls([*others, *new.values()])
+        present = _read_polls(path)
+        others = [poll for poll, _ in present if poll.key not in new]
+        return format_polls([*others, *new.values()], {poll.key: notes for poll, notes in present})
 
     path.parent.mkdir(parents=True, exist_ok=True)
     terms = "".join(f"\n{credit}\n{licence}\n" for credit, licence in LICENCES.items())
@@ -178,19 +185,19 @@ def add_user_polls(polity_id: str, polls: Iterable[Poll], *, are_fetched: bool =
     return path
 
 
-def format_polls(polls: Iterable[Poll]) -> str:
-    """Return polls as CSV, oldest first.
+def format_polls(polls: Iterable[Poll], notes: Mapping[tuple[date, str], Notes] = {}) -> str:
+    """Return polls as CSV, oldest first; each with any ``notes`` under its key.
 
     Examples
     --------
     >>> format_polls([Poll(date(2025, 2, 1), "Alpha", {"spd": 15.5})]).split()
     ['date,pollster,sample_size,credit,spd', '2025-02-01,Alpha,,,15.5']
     """
-    rows = [
-        ((poll.published, poll.pollster, poll.sample_size, poll.credit), poll.shares)
-        for poll in sorted(polls, key=lambda poll: poll.key)
-    ]
-    return _format_table(POLL_COLUMNS, rows, decimals=10)
+    added, rows = [*dict.fromkeys(chain(*notes.values()))], []
+    for poll in sorted(polls, key=lambda poll: poll.key):
+        cells = poll.published, poll.pollster, poll.sample_size, poll.credit
+        rows.append(((*cells, *map(notes.get(poll.key, {}).get, added)), poll.shares))
+    return _format_table((*POLL_COLUMNS, *added), rows, decimals=10)
 
 
 def format_averages(averages: Iterable[PollAverage]) -> str:
@@ -232,7 +239,7 @@ def _read_averages(polity_id: str, first: date, last: date) -> Iterator[PollAver
     first_day, last_day = first.isoformat(), last.isoformat()
     for saturday, pollsters, newest, mean_age_days, *cells in reversed(rows):
         if first_day <= saturday <= last_day:
-            shares = _parse_shares(header[len(AVERAGE_COLUMNS) :], cells)
+            shares = _parse_shares(zip(header[len(AVERAGE_COLUMNS) :], cells, strict=True))
             yield PollAverage(
                 day=date.fromisoformat(saturday),
                 shares=dict(sorted(shares.items(), key=lambda item: -item[1])),
@@ -243,7 +250,7 @@ def _read_averages(polity_id: str, first: date, last: date) -> Iterator[PollAver
             )
 
 
-def _read_polls(path: Path) -> list[Poll]:
+def _read_polls(path: Path) -> list[tuple[Poll, Notes]]:
     """Return the polls in a file of the user's folder, which a spreadsheet may have saved anew."""
     if not path.is_file():
         return []
@@ -253,40 +260,38 @@ def _read_polls(path: Path) -> list[Poll]:
         raise file_error(path, f"{error.question} Write its dates as 2025-02-22") from None
 
 
-def _parse_polls(sheet: Sheet) -> list[Poll]:
-    polls, bad_lines = [], []
-    order = find_date_order(row[0] for row in sheet.rows.values())
-    for block in sheet.blocks(lambda cell: cell.lower() in POLL_COLUMNS):
-        headings = [*map(str.lower, block.headings)]
-        if tuple(headings[: len(POLL_COLUMNS)]) != POLL_COLUMNS:
-            raise _damaged(sheet, [min(block.rows)])
-        for line, row in block.body.items():
-            try:
-                polls.append(_parse_poll(headings, row if block.fits(row) else [], order))
-            except ValueError:
-                bad_lines.append(line)
-    if bad_lines:
-        raise _damaged(sheet, bad_lines)
+def _parse_polls(sheet: Sheet) -> list[tuple[Poll, Notes]]:
+    rows = sheet.records(POLL_COLUMNS)
+    order = find_date_order(row["date"] for row in rows.values())
+    parties, polls, problems = set[str](), [], []
+    for row in rows.values():
+        parties.update(column for column in row.keys() - parties if SHARE.fullmatch(row[column]))
+    parties -= {*POLL_COLUMNS, ""}
+    for line, row in rows.items():
+        notes = {key: row[key] for key in row if not (key in parties or key in POLL_COLUMNS)}
+        try:
+            polls.append((_parse_poll(row, parties, order), notes))
+        except ValueError as error:
+            message = f"{error}; mend it, or delete the file and import again"
+            problems.append(Problem(sheet.source, line, 1, "row", message))
+    if problems:
+        raise RecordError(problems)
     return polls
 
 
-def _parse_poll(headings: Sequence[str], row: Sequence[str], order: str) -> Poll:
-    published, pollster, size, credit, *cells = row[: len(headings)]
-    day = parse_last_day(published, order, needs_day=True)
-    if day is None or (size and parse_count(size) is None):
-        raise ValueError(row)
-    shares = _parse_shares(headings[len(POLL_COLUMNS) :], cells)
+def _parse_poll(row: Mapping[str, str], parties: Collection[str], order: str) -> Poll:
+    day, size = parse_last_day(row["date"], order, needs_day=True), row["sample_size"]
+    if day is None:
+        raise ValueError(f"{row['date']!r} is no day")
+    if size and parse_count(size) is None:
+        raise ValueError(f"{size!r} is no whole number")
+    shares = _parse_shares((key, cell) for key, cell in row.items() if key in parties)
     shares = {ElectoralList.from_id(key).id: share for key, share in shares.items()}
-    poll = Poll(day, pollster, shares, parse_count(size), credit)
+    poll = Poll(day, row["pollster"], shares, parse_count(size), row["credit"])
     if faults := poll.faults():
-        raise ValueError(faults)
+        raise ValueError(faults[0])
     return poll
 
 
-def _parse_shares(parties: Sequence[str], cells: Sequence[str]) -> dict[str, float]:
-    return {party: parse_decimal(cell) for party, cell in zip(parties, cells, strict=True) if cell}
-
-
-def _damaged(sheet: Sheet, lines: Iterable[int]) -> RecordError:
-    message = "is not as formateur update writes it; mend it, or delete the file and import again"
-    return RecordError(Problem(sheet.source, line, 1, "row", message) for line in lines)
+def _parse_shares(cells: Iterable[tuple[str, str]]) -> dict[str, float]:
+    return {party: parse_decimal(cell) for party, cell in cells if cell}

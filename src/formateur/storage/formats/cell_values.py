@@ -40,7 +40,10 @@ def parse_count(cell: str) -> int | None:
 
 def parse_decimal(cell: str) -> float:
     """Return a number with a decimal point or comma; raise ``ValueError`` for anything else."""
-    return float(cell.replace(",", "."))
+    try:
+        return float(cell.replace(",", ".").removesuffix("%"))
+    except ValueError:
+        raise ValueError(f"{cell[:40]!r} is no number") from None
 
 
 def find_date_order(cells: Iterable[str], stated: str | None = None) -> str:

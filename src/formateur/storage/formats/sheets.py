@@ -18,8 +18,8 @@ from dataclasses import dataclass, replace
 from io import StringIO
 from itertools import islice, pairwise
 
-from formateur.errors import file_error
-from formateur.formatting import printable
+from formateur.errors import Problem, RecordError, file_error
+from formateur.formatting import count, printable
 from formateur.storage.formats.csv_format import restore_formula
 from formateur.storage.formats.text import decode
 
@@ -70,6 +70,11 @@ class Sheet:
         width = len(self.headings)
         return len(row) >= width and not any(row[width:])
 
+    def misfit(self, line: int) -> Problem:
+        """Of a block: return the problem of a row that does not fit."""
+        sizes = f"{count(len(self.rows[line]), 'cell')} for {len(self.headings)} columns"
+        return Problem(self.source, line, 1, "row", f"has {sizes}; give one for each")
+
     def find_headings(self, is_heading: IsHeading) -> int:
         """Return the line near the top that names most columns; what stands above is a title."""
 
@@ -95,6 +100,25 @@ class Sheet:
             cells = dict(zip(lines[start:stop], rows[start:stop], strict=True))
             blocks.append(replace(self, rows=cells, name=above[0] if len(above) == 1 else ""))
         return [block for block in blocks if block.body] or blocks[:1]
+
+    def records(self, required: Sequence[str]) -> dict[int, dict[str, str]]:
+        """Return by line the cells of each row, under their headings in lower case.
+
+        Raises
+        ------
+        RecordError
+            If a ``required`` heading is missing, or a row does not fit the headings.
+        """
+        records = {}
+        for block in self.blocks(lambda cell: cell.lower() in required):
+            headings = [*map(str.lower, block.headings)]
+            if missing := [name for name in required if headings.count(name) != 1]:
+                raise file_error(self.source, f"needs one column {missing[0]!r}")
+            for line, row in block.body.items():
+                if not block.fits(row):
+                    raise RecordError([block.misfit(line)])
+                records[line] = dict(zip(headings, row, strict=False))
+        return records
 
     def as_text(self) -> str:
         """Return it as a spreadsheet copies it, which `parse_sheet` reads as the same table."""
