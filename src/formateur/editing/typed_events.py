@@ -368,7 +368,7 @@ class PartyRenaming(TypedEvent):
 
 
 class ResignationInput(TypedEvent):
-    """An officeholder or the head of state resigns."""
+    """An officeholder resigns."""
 
     kind: Literal["resigns"]
     person: Name
@@ -668,7 +668,7 @@ class MilestoneInput(TypedEvent):
 
 
 class DissolutionInput(TypedEvent):
-    """Parliament is dissolved. For an election that is only called, write a sentence."""
+    """Parliament is dissolved; not for a mere election call."""
 
     kind: Literal["dissolution"]
     election: dt.date | None = None
