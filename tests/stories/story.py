@@ -632,7 +632,7 @@ class Story(RuleBasedStateMachine):
 
     @step(lambda truth, story: not (truth.is_dissolved or story.procedure.no_dissolution))
     def dissolution(self) -> None:
-        self.enter(["Parliament is dissolved", "An early election is called"], "dissolution")
+        self.enter(["Parliament is dissolved", "The president dissolves parliament"], "dissolution")
         self.truth.is_dissolved = True
         self.truth.end_attempt()
         self.expect_news(self.brief, self.why)
