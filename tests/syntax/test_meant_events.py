@@ -71,6 +71,7 @@ def test_a_prime_minister_dissolves_parliament(country: str, deed: str) -> None:
         ("czechia", "An early election is called for 6 March 2026"),
         ("austria", "The president calls a snap election for 6 March 2026"),
         ("poland", "A new general election is set for 6 March 2026"),
+        ("italy", "The date of the next election is 6 March 2026"),
     ],
 )
 def test_an_election_that_is_called_dissolves_nothing_and_is_the_headline(

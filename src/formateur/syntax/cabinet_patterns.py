@@ -656,7 +656,7 @@ def _interpret_dissolution(sentence: TokenizedSentence, slots: Data) -> Interpre
         "[there be | ({:authority} | <government>) (call | set | announce)] <election> "
         "[[be] (called | set | scheduled | announced) | [will] be held] [[for] {election:day}]"
     ),
-    "date of [next] <election> {election:day}",
+    "date of [next] <election> be {election:day}",
     fallback=True,
     note="That sets its day, and dissolves nothing.",
 )
