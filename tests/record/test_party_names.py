@@ -11,7 +11,7 @@ from formateur.cli import run
 from formateur.editing.party_matching import PartyMatcher
 from formateur.importers.polls.poll_reader import read_polls
 from formateur.polling.typed_poll import parse_poll
-from formateur.record.state.party_names import PartyNames, name_words
+from formateur.record.state.party_names import name_words
 from formateur.report.wording.naming import Names
 from helpers.samples import POLITIES
 
@@ -20,12 +20,12 @@ from helpers.samples import POLITIES
 def test_every_name_that_reports_print_is_accepted(polity: str) -> None:
     for formation in fm.load(polity).periods():
         for situation in map(formation.on, (formation.begins, formation.ends)):
-            names, strict = Names(situation), PartyNames(situation, strict=True)
+            names = Names(situation)
             seated = filter(situation.seats_of, situation.parties)
             for actor in (*seated, *filter(situation.bloc_seats, situation.blocs)):
                 assert situation.resolve_name(situation.name_with_article(actor)) == actor
                 for name in (names.party(actor), names.label(actor)):
-                    assert strict.find(name) == [actor], (situation, name)
+                    assert situation.party_names.find(name) == [actor], (situation, name)
 
 
 @pytest.mark.parametrize("polity", POLITIES)

@@ -152,3 +152,22 @@ def test_a_president_is_elected_whom_the_rules_do_not_list() -> None:
 def test_a_party_may_take_another_spelling_of_its_name() -> None:
     renaming = PartyRenaming(kind="rename", party="ÖVP", name="OVP")
     assert renaming.interpret(fm.load("austria").on(DAY)).events[0]["party"]["name"] == "OVP"
+
+
+@pytest.mark.parametrize("intent", ["is set to", "vows to", "promises to", "pledges to"])
+@pytest.mark.parametrize(
+    ("party", "deed"),
+    [
+        ("The SPD", "leave the government"),
+        ("The SPD", "withdraw its support from the government"),
+        ("The Left", "join the cabinet"),
+        ("The Left", "replace the SPD in the cabinet"),
+    ],
+)
+def test_an_intention_is_not_saved_as_the_deed(party: str, intent: str, deed: str) -> None:
+    assert (
+        "cabinet"
+        in parse_free_text(f"{party} decides to {deed}", fm.load("germany").on(DAY)).events[0]
+    )
+    with pytest.raises(fm.SentenceError):
+        parse_free_text(f"{party} {intent} {deed}", fm.load("germany").on(DAY))

@@ -26,14 +26,14 @@ SETTING_WORDS = ("call", "set", "schedule", "announce", "date")
 
 @sentence_pattern(
     "The SPD leaves the cabinet.",
-    "{parties:actors} <will> (leave | quit | exit)",
+    "{parties:actors} <decides to> (leave | quit | exit)",
     (
-        "{parties:speakers} <will> [be] "
+        "{parties:speakers} <decides to> [be] "
         "(leave | quit | exit [from] | (pull | walk) [party | ministers] out of) <cabinet> "
         "[with {others:actors}]"
     ),
     (
-        "{parties:speakers} <will> (withdraw | resign | pull) [party | ministers] from <cabinet> "
+        "{parties:speakers} <decides to> (withdraw | resign | pull) [party | ministers] from <cabinet> "
         "[with {others:actors}]"
     ),
     (
@@ -66,7 +66,7 @@ def _may_mean_resignation(sentence: TokenizedSentence) -> bool:
     situation = sentence.situation
     head = situation.state.holders.get(situation.procedure.leading_office or "")
     pattern = (
-        "{who:person} <will> [be] "
+        "{who:person} <decides to> [be] "
         "(leave | quit | exit | (pull | walk) out of | (withdraw | resign) from)"
     )
     return any(slots["who"] == head for _, slots in sentence.match(pattern, 0))
@@ -75,10 +75,10 @@ def _may_mean_resignation(sentence: TokenizedSentence) -> bool:
 @sentence_pattern(
     "The Greens join the cabinet.",
     (
-        "{parties:speakers} <will> (join | rejoin | enter | return to | participate in) "
+        "{parties:speakers} <decides to> (join | rejoin | enter | return to | participate in) "
         "<cabinet> {do=join}"
     ),
-    "{parties:actors} <will> (join | rejoin | enter) [it] {do=join}",
+    "{parties:actors} <decides to> (join | rejoin | enter) [it] {do=join}",
     "{parties:actors} form cabinet {do=form}",
     note="Refusals to sit together end with that. For all of it: 'A and B form the cabinet'.",
 )
@@ -112,7 +112,7 @@ def _excludes_head(sentence: TokenizedSentence, slots: Data) -> bool:
 
 @sentence_pattern(
     "The Greens join Merz.",
-    "{parties:speakers} <will> (join | side with | (go over | switch | defect) to) {who:person}",
+    "{parties:speakers} <decides to> (join | side with | (go over | switch | defect) to) {who:person}",
     note="They enter the cabinet of a head of government in office, and vote for anybody else.",
 )
 def _interpret_change_of_sides(sentence: TokenizedSentence, slots: Data) -> Interpretations:
@@ -130,10 +130,11 @@ def _interpret_change_of_sides(sentence: TokenizedSentence, slots: Data) -> Inte
 
 @sentence_pattern(
     "The Greens replace the SPD in the cabinet.",
-    "{joining:actors} <will> (replace | take place of) {leaving:actors} [in <cabinet>]",
-    "{leaving:actors} <will> be replaced [in <cabinet>] (by | with) {joining:actors} [in "
+    "{joining:actors} <decides to> (replace | take place of) {leaving:actors} [in <cabinet>]",
+    "{leaving:actors} <decides to> be replaced [in <cabinet>] (by | with) {joining:actors} [in "
     "<cabinet>]",
-    "{joining:actors} <will> (join | enter) [<cabinet>] (in place | instead) of {leaving:actors}",
+    "{joining:actors} <decides to> (join | enter) [<cabinet>] (in place | instead) of "
+    "{leaving:actors}",
     note="One leaves and the other joins. Who replaces a supporter becomes a supporter.",
 )
 def _interpret_replacement(sentence: TokenizedSentence, slots: Data) -> Interpretations:
@@ -156,7 +157,7 @@ def _interpret_replacement(sentence: TokenizedSentence, slots: Data) -> Interpre
 @sentence_pattern(
     "The SPD leaves the cabinet but keeps voting with it.",
     (
-        "{parties:speakers} <will> (leave | quit | exit | (pull | walk) out of) <cabinet> "
+        "{parties:speakers} <decides to> (leave | quit | exit | (pull | walk) out of) <cabinet> "
         "(but | and | while) [will] [still | keep [on] | continue [to] | go on] "
         "(vote with | support | back | tolerate) (it | <government>) [from outside]"
     ),
@@ -237,7 +238,7 @@ def _seeks_new_term(head: str, situation: Situation) -> bool:
 @sentence_pattern(
     "The SPD withdraws support from the government.",
     (
-        "{parties:speakers} <will> (withdraw | pull | end) (support | backing) "
+        "{parties:speakers} <decides to> (withdraw | pull | end) (support | backing) "
         "[(from | for | to) <government>]"
     ),
     "{parties:speakers} <will> (no longer (support | back) | break with) <cabinet>",

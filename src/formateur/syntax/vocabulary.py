@@ -103,6 +103,8 @@ SYNONYMS = {
         "| (rule out | exclude | reject) [possibility of])"
     ),
     "will": "[will | [be set] to | (agree | decide | announce | vote | vow | promise | pledge) to]",
+    # A decision to join or leave counts as done; a vow or a reporter's "set to" does not.
+    "decides to": "[will | (agree | decide | announce | vote) to]",
     "cabinet": (
         "[{:whose}] ~ "
         "(<bare cabinet> | government of national unity | (ruling | governing) alliance) "
