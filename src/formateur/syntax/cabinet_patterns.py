@@ -33,8 +33,8 @@ SETTING_WORDS = ("call", "set", "schedule", "announce", "date")
         "[with {others:actors}]"
     ),
     (
-        "{parties:speakers} <decides to> (withdraw | resign | pull) [party | ministers] from <cabinet> "
-        "[with {others:actors}]"
+        "{parties:speakers} <decides to> (withdraw | resign | pull) [party | ministers] "
+        "from <cabinet> [with {others:actors}]"
     ),
     (
         "{parties:actors} "
@@ -112,7 +112,8 @@ def _excludes_head(sentence: TokenizedSentence, slots: Data) -> bool:
 
 @sentence_pattern(
     "The Greens join Merz.",
-    "{parties:speakers} <decides to> (join | side with | (go over | switch | defect) to) {who:person}",
+    "{parties:speakers} <decides to> (join | side with | (go over | switch | defect) to) "
+    "{who:person}",
     note="They enter the cabinet of a head of government in office, and vote for anybody else.",
 )
 def _interpret_change_of_sides(sentence: TokenizedSentence, slots: Data) -> Interpretations:
