@@ -235,7 +235,7 @@ class ActReader:
         resignation, means that they were refused or have declined.
         """
         choice = self.act.choice
-        if not choice or choice in ("resigns", next(iter(self._step.choices))):
+        if not choice or choice in ("resigns", next(iter(self._step.choices), choice)):
             return False
         return bool(self._who) or self._step.by == "nominee"
 
