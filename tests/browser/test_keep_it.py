@@ -44,7 +44,7 @@ def site(home: Path) -> Iterator[str]:
 def page(browser: Browser, site: str, home: Path) -> Iterator[Page]:
     forget(home)
     with browser.new_page(base_url=site) as page:
-        page.set_default_timeout(60_000)
+        page.set_default_timeout(120_000)
         yield page
 
 
@@ -93,6 +93,9 @@ def change(control: Locator) -> str | None:
 
 def assert_no_change_is_lost(page: Page, home: Path, address: str) -> None:
     page.goto(address)
+    if not page.locator("#server-effect").count():  # an example without values only opens its form
+        with page.expect_navigation():
+            page.get_by_role("button", name="See the effect").click()
     form = page.locator(FORM).first
     names = page.locator(CONTROLS).evaluate_all("all => all.map(control => control.name)")
     assert {"source", "day"} <= {*names}

@@ -239,7 +239,9 @@ class PlaceView:
         """True unless the sentence or the ``form`` has only been opened, with what came before."""
         if form is None:
             return bool(self.query.event) and self.query.form != CORRECT
-        return bool(self.query.source) and bool(self.filled or not [*form.fields()])
+        return bool(self.query.source) and bool(
+            self.filled or self.query.shown or not [*form.fields()]
+        )
 
     def _open_item(self, item: InboxItem, situation: Situation, tools: Tools) -> None:
         """Fill in the form for an ``item`` of the inbox; preview it if its report could be read."""
