@@ -249,7 +249,7 @@ def file_error(path: object, message: str) -> RecordError:
     return RecordError([Problem(str(path), 1, 1, "(file)", message)])
 
 
-class Choice(NamedTuple):
+class TableReading(NamedTuple):
     """One ``reading`` of a table in words, and the ``values`` of the option that chooses it."""
 
     reading: str
@@ -259,7 +259,7 @@ class Choice(NamedTuple):
 class OpenQuestionError(FormateurError):
     """A ``question`` on a table that only the user can answer, by a command's ``option``."""
 
-    def __init__(self, question: str, option: str, choices: Sequence[Choice]) -> None:
+    def __init__(self, question: str, option: str, choices: Sequence[TableReading]) -> None:
         lines = [question]
         for reading, values in choices:
             options = " ".join(f'{option} "{value}"' for value in values)

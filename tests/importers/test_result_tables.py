@@ -19,7 +19,7 @@ from formateur.importers.results.result_entry import (
     list_matches,
     require_known_spelling,
 )
-from formateur.importers.tables import open_table
+from formateur.importers.table_files import open_table
 from formateur.record.catalog.library import user_record
 from formateur.storage.party_aliases import read_aliases
 from helpers.workbooks import workbook

@@ -14,8 +14,8 @@ from formateur.errors import OpenQuestionError
 from formateur.importers.polls.poll_reader import open_file
 from formateur.importers.record_table import RecordTable
 from formateur.importers.results.result_entry import results_in
-from formateur.importers.table_kinds import TableKind, kind_of
-from formateur.importers.tables import choose_part, select_sheets
+from formateur.importers.table_files import choose_part, select_sheets
+from formateur.importers.table_kinds import SheetKind, kind_of
 from formateur.questions.arguments import reject_options, today
 from formateur.record.catalog.library import polity_id_of
 from formateur.storage.formats.sheets import Sheet
@@ -49,14 +49,14 @@ def _import(
     sheets = select_sheets(content, given.sheet)
     aliases = read_aliases(polity_id) if polity_id else {}
     kinds = {sheet.name: kind_of(sheet, given.roles, aliases, given.pollster) for sheet in sheets}
-    if polity_id and {*kinds.values()} == {TableKind.RESULT}:
+    if polity_id and {*kinds.values()} == {SheetKind.RESULT}:
         update_result(sheets, polity_id, given, result, consent)
         return
     sheet = _choose_sheet(sheets, kinds, polity_id)
     result.reject()
     if sheet.name:
         print_progress(f"The sheet “{sheet.name}” is read.")
-    if kinds[sheet.name] is TableKind.POLLS:
+    if kinds[sheet.name] is SheetKind.POLLS:
         update_polls(places, str(path), None, given.for_polls(consent), consent, sheet)
         return
     reject_options({"--block": given.block}, "goes with a result or with polls; leave it out")
@@ -65,13 +65,13 @@ def _import(
 
 
 def _choose_sheet(
-    sheets: Sequence[Sheet], kinds: Mapping[str, TableKind], polity_id: str | None
+    sheets: Sequence[Sheet], kinds: Mapping[str, SheetKind], polity_id: str | None
 ) -> Sheet:
     """Return the one of the ``sheets`` that has something to import, or ask which."""
     parts = {}
     for sheet in sheets:
         kind = kinds[sheet.name]
-        if kind is not TableKind.RESULT or (polity_id and _has_result(sheet, polity_id)):
+        if kind is not SheetKind.RESULT or (polity_id and _has_result(sheet, polity_id)):
             parts[sheet.name] = f"“{sheet.name}”, with {kind}"
     name = choose_part("--sheet", parts, None) if parts else sheets[0].name
     return next(sheet for sheet in sheets if sheet.name == name)

@@ -18,9 +18,16 @@ from formateur.editing.table_rows import (
     country_code,
 )
 from formateur.editing.writing import FileDraft
-from formateur.errors import Choice, OpenQuestionError, Problem, RecordError, file_error, nearest
+from formateur.errors import (
+    OpenQuestionError,
+    Problem,
+    RecordError,
+    TableReading,
+    file_error,
+    nearest,
+)
 from formateur.importers.row_names import RowNames
-from formateur.importers.tables import require_spelling
+from formateur.importers.table_files import require_spelling
 from formateur.storage.formats.cell_values import find_date_order, parse_count, parse_last_day
 from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import find_alias
@@ -158,7 +165,8 @@ def _require_no_other_day(block: Sheet, columns: Sequence[str], valid: Sequence[
     for heading, column, cell in zip(block.headings, columns, first_row, strict=False):
         if column not in (*valid, "", "ignore") and parse_last_day(cell, needs_day=True):
             choices = [
-                Choice(DAYS[role], (f"{heading}={role}",)) for role in (day, "as_of", "ignore")
+                TableReading(DAYS[role], (f"{heading}={role}",))
+                for role in (day, "as_of", "ignore")
             ]
             raise OpenQuestionError(f"Which day stands under “{heading}”?", "--column", choices)
 

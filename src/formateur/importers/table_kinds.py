@@ -11,7 +11,7 @@ from formateur.storage.formats.sheets import Sheet
 SHARED_ROLES = {ColumnRole.PARTY, ColumnRole.SEATS, ColumnRole.IGNORE}  # of results too
 
 
-class TableKind(StrEnum):
+class SheetKind(StrEnum):
     """What a table holds, in a message's words."""
 
     POLLS = "polls"
@@ -21,21 +21,21 @@ class TableKind(StrEnum):
 
 def kind_of(
     sheet: Sheet, roles: Mapping[str, str], aliases: Mapping[str, str], pollster: str = ""
-) -> TableKind:
+) -> SheetKind:
     """Return the kind of a sheet by its headings, and by what the user says or has said of them."""
     stated = {*roles.values()} - SHARED_ROLES
     if pollster or not stated.isdisjoint(ColumnRole):
-        return TableKind.POLLS
+        return SheetKind.POLLS
     known = {**aliases, **{name: ROLE_PREFIX + role for name, role in roles.items()}}
     headings = sheet.rows[sheet.find_headings(lambda cell: heading_role(cell, known))]
     found = {heading_role(heading, known) for heading in headings}
     has_date, has_pollster = not found.isdisjoint(DATE_ROLES), ColumnRole.POLLSTER in found
     if has_date and has_pollster:
-        return TableKind.POLLS
+        return SheetKind.POLLS
     if not stated.isdisjoint(COLUMNS) or RecordTable(sheet, roles).has_own_layout():
-        return TableKind.RECORD
+        return SheetKind.RECORD
     # A list of members may have a day or a "house" too. Polls have both, or figures for a party.
     has_members = ColumnRole.PARTY in found and ColumnRole.SHARE not in found
     if has_members or ColumnRole.SEATS in found or not (has_date or has_pollster):
-        return TableKind.RESULT
-    return TableKind.POLLS
+        return SheetKind.RESULT
+    return SheetKind.POLLS

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from formateur.errors import FormateurError, RecordError
 from formateur.news.language import UNSPACED
-from formateur.storage.formats.text import decode
+from formateur.storage.formats.decoding import decode
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.voting.scalars import parse_date
 

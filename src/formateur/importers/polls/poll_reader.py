@@ -23,10 +23,10 @@ from formateur.importers.polls.poll_sources import (
     parse_swedish_polls,
 )
 from formateur.importers.polls.poll_table import PollChoices, read_poll_tables
-from formateur.importers.tables import ALL_BLOCKS, WORKBOOK_STARTS, choose_part, open_table
+from formateur.importers.table_files import ALL_BLOCKS, WORKBOOK_STARTS, choose_part, open_table
 from formateur.record.model.polls import Poll
+from formateur.storage.formats.decoding import decode
 from formateur.storage.formats.sheets import Sheet, parse_sheet
-from formateur.storage.formats.text import decode
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.storage.party_aliases import read_aliases
 

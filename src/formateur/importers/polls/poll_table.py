@@ -30,7 +30,7 @@ from formateur.importers.polls.poll_sources import (
     require_possible_day,
     require_short_texts,
 )
-from formateur.importers.tables import require_spelling
+from formateur.importers.table_files import require_spelling
 from formateur.polling.list_names import ListNames, describe_shortened
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, parse_sample_size
 from formateur.polling.vote_shares import Conversion, UnusablePollError

@@ -23,7 +23,7 @@ from itertools import chain
 
 from formateur.editing.elections import elected_chamber
 from formateur.editing.party_matching import PartyMatcher
-from formateur.errors import Choice, FormateurError, OpenQuestionError, suggest
+from formateur.errors import FormateurError, OpenQuestionError, TableReading, suggest
 from formateur.importers.results.result_headings import (
     COUNT_HEADING,
     NO_SEAT_HEADING,
@@ -295,7 +295,7 @@ def _has_members(table: ResultTable) -> bool:
 
 def _as_choice(
     table: ResultTable, columns: ResultColumns, readings: Sequence[ResultColumns]
-) -> Choice:
+) -> TableReading:
     labels, names, values = table.labels, [], []
     for index, role in zip(columns.of_seats, ("seats", "more seats"), strict=False):
         names.append(f"“{labels[index]}”")
@@ -310,4 +310,4 @@ def _as_choice(
             values.append(f"{labels[other.only[0]]}=ignore")
         elif columns.seats is None and other.seats is not None:
             values.append(f"{labels[other.seats]}=ignore")
-    return Choice(f"{reading}, with {table.largest(columns)}", tuple(dict.fromkeys(values)))
+    return TableReading(f"{reading}, with {table.largest(columns)}", tuple(dict.fromkeys(values)))

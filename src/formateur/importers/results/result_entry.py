@@ -26,7 +26,7 @@ from formateur.importers.results.result_table import (
     ResultTable,
     find_total,
 )
-from formateur.importers.tables import ALL_BLOCKS, choose_part, require_spelling
+from formateur.importers.table_files import ALL_BLOCKS, choose_part, require_spelling
 from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import NEW_PARTY
 

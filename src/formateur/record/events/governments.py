@@ -592,7 +592,13 @@ MatterKind = Literal[
 
 
 class Denial(FrozenModel):
-    """What was due by the day, and came to nothing."""
+    """What was due by the day, and came to nothing.
+
+    Attributes
+    ----------
+    did_not_happen
+        The kinds of matter that were due: a vote that was not held, or a mandate that ran out.
+    """
 
     did_not_happen: tuple[MatterKind, ...]
 

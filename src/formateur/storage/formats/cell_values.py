@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from formateur.dates import MONTH, parse_day
-from formateur.errors import Choice, OpenQuestionError
+from formateur.errors import OpenQuestionError, TableReading
 from formateur.formatting import fold_text, format_date
 
 DAY_FIRST, MONTH_FIRST = "day-first", "month-first"
@@ -72,7 +72,7 @@ def find_date_order(cells: Iterable[str], stated: str | None = None) -> str:
             ambiguous = cell, possible
     if stated or len(orders) == 1 or not ambiguous:
         return stated or min(orders, default=DAY_FIRST)
-    choices = [Choice(format_date(day), (order,)) for order, day in ambiguous[1].items()]
+    choices = [TableReading(format_date(day), (order,)) for order, day in ambiguous[1].items()]
     raise OpenQuestionError(f"Which day is {ambiguous[0]}?", "--dates", choices)
 
 

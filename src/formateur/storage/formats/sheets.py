@@ -21,7 +21,7 @@ from itertools import islice, pairwise
 from formateur.errors import Problem, RecordError, file_error
 from formateur.formatting import count, printable
 from formateur.storage.formats.csv_format import restore_formula
-from formateur.storage.formats.text import decode
+from formateur.storage.formats.decoding import decode
 
 DELIMITERS = "\t;|,"  # the comma comes last, since it also stands within names and numbers
 SAMPLED_LINES, MAX_TITLE_ROWS = 50, 30

@@ -25,7 +25,7 @@ from formateur.importers.results.result_entry import (
 )
 from formateur.importers.results.result_rows import selectable_values
 from formateur.importers.results.result_table import ResultColumns, ResultTable
-from formateur.importers.tables import open_table, select_sheets
+from formateur.importers.table_files import open_table, select_sheets
 from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import NEW_PARTY, save_aliases
 from formateur.storage.polities import library_polity

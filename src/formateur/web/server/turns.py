@@ -17,7 +17,7 @@ from fastapi import HTTPException, Request
 from python_multipart.multipart import parse_options_header
 from starlette.types import Message, Receive
 
-from formateur.importers.tables import MAX_TABLE_BYTES
+from formateur.importers.table_files import MAX_TABLE_BYTES
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 
 MAX_FORM_BYTES = 64_000

@@ -5,7 +5,13 @@ from contextlib import suppress
 from functools import partial
 from io import BytesIO
 
-from formateur.errors import Choice, FormateurError, OpenQuestionError, RecordError, file_error
+from formateur.errors import (
+    FormateurError,
+    OpenQuestionError,
+    RecordError,
+    TableReading,
+    file_error,
+)
 from formateur.importers.parsing import Limits, ParseError, Parser
 from formateur.storage.formats.sheets import Sheet, clean_sheet, read_sheet
 
@@ -107,7 +113,7 @@ def choose_part(option: str, parts: Mapping[str, str], answer: str | None) -> st
             return key
     kind = option.removeprefix("--")
     reason = f"It has no {kind} {answer!r}" if answer else f"Several {kind}s could be meant"
-    choices = [Choice(text, (key,)) for key, text in parts.items()]
+    choices = [TableReading(text, (key,)) for key, text in parts.items()]
     raise OpenQuestionError(f"{reason}. Which is to be read?", option, choices)
 
 
@@ -142,6 +148,6 @@ def require_spelling(new_names: Iterable[str], guessed_encoding: str) -> None:
             spelling = content.decode(encoding)
             if all(letter.isascii() or letter.isalpha() for letter in spelling):
                 spellings.setdefault(spelling, encoding)
-    choices = [Choice(spelling, (encoding,)) for spelling, encoding in spellings.items()]
+    choices = [TableReading(spelling, (encoding,)) for spelling, encoding in spellings.items()]
     question = "The file is not in Unicode, and has a name that is new. Which spelling is right?"
     raise OpenQuestionError(question, "--encoding", choices)
