@@ -204,12 +204,36 @@ def test_a_new_name_that_is_not_unicode_gets_a_question(
 
 
 def test_a_column_of_days_is_not_dropped_for_its_heading(capsys: Captured) -> None:
-    table = "Prime minister,Date\nAnn Sample,2025-12-03"
-    assert update("heads", table, "--yes", "--column", "Prime minister=head") == 2
-    assert '--column "Date=since"' in capsys.readouterr().err
-    roles = ["--column", "Prime minister=head", "--column", "Date=since"]
+    table = "Leader,Began\nAnn Sample,2025-12-03"
+    assert update("heads", table, "--yes") == 2
+    assert '--column "HEADING=head"' in capsys.readouterr().err
+    assert update("heads", table, "--yes", "--column", "Leader=head") == 2
+    assert '--column "Began=since"' in capsys.readouterr().err
+    roles = ["--column", "Leader=head", "--column", "Began=since"]
     assert update("heads", table, "--yes", *roles) == 0
     assert fm.load("Austria").on(LATE).government.since == EARLY
+
+
+@pytest.mark.parametrize(
+    "headings",
+    ["Country,Prime minister,Party,Sworn in,Coalition", "Land,Bundeskanzler,Partei,seit,Koalition"],
+)
+def test_governments_are_known_under_usual_headings(headings: str) -> None:
+    rows = [headings.split(","), *TABLES["heads"][1:]]
+    assert update("heads", as_workbook(Data=rows), "--yes") == 0
+    assert_kept("heads")
+
+
+def test_a_premier_does_not_replace_a_president_who_governs(capsys: Captured) -> None:
+    Path("table").write_text("Country,Prime minister\nSouth Korea,Kim Premier", "utf-8")
+    assert run(["update", "--from", "table", "--yes"]) == 1
+    assert "the head of state governs" in capsys.readouterr().err
+
+
+def test_polls_may_have_a_column_each(capsys: Captured) -> None:
+    rows = [*map(list, zip(*TABLES["polls"], strict=True)), ["NEOS", "n.r.", "k. A."]]
+    assert update("polls", as_workbook(Data=[["Polls"], *rows, ["A note"]]), "--yes") == 0
+    assert_kept("polls")
 
 
 def test_polls_under_a_title_of_their_own_get_a_question() -> None:

@@ -71,7 +71,10 @@ def _choose_sheet(
     parts = {}
     for sheet in sheets:
         kind = kinds[sheet.name]
-        if kind is not SheetKind.RESULT or (polity_id and _has_result(sheet, polity_id)):
+        is_table = any(sum(map(bool, row)) > 1 for row in sheet.rows.values())
+        if (kind is not SheetKind.RESULT and is_table) or (
+            polity_id and _has_result(sheet, polity_id)
+        ):
             parts[sheet.name] = f"“{sheet.name}”, with {kind}"
     name = choose_part("--sheet", parts, None) if parts else sheets[0].name
     return next(sheet for sheet in sheets if sheet.name == name)

@@ -23,6 +23,7 @@ from formateur.importers.results.result_entry import (
     election_of,
     list_matches,
     require_known_spelling,
+    results_in,
 )
 from formateur.importers.results.result_table import ResultTable
 from formateur.questions.arguments import parse_date_option, reject_options, today
@@ -66,7 +67,12 @@ def update_result(
     """Enter the election in one of some sheets; if it is kept, remember the stated names."""
     consent.reject_with_discarded()
     draft = FileDraft.open(polity_id)
-    day = options.day = options.day or _ask_day(draft.on(today()), consent.ask)
+    if options.day is None:  # what is no result is told so, and not asked for its day
+        latest = PartyMatcher.remembering(draft.on(today()))
+        if not (given.roles or any(results_in(sheet, latest) for sheet in sheets)):
+            _confirm_columns(choose_block(sheets[0], latest), latest, {}, consent.ask)
+        options.day = _ask_day(latest.situation, consent.ask)
+    day = options.day
     if day > today():
         raise FormateurError(f"{day} is still to come; correct the date")
     matcher = PartyMatcher.remembering(draft.on(day))
@@ -132,7 +138,8 @@ def _confirm_columns(
             columns = propose_columns(table, matcher, roles)
         except NoSeatsError as error:
             raise FormateurError(
-                f'{error}. If it has seats, add --column "HEADING=seats"'
+                f'{error}. If it has seats, add --column "HEADING=seats"; if it lists governments, '
+                '--column "HEADING=head"; if polls, --column "HEADING=pollster"'
             ) from None
         matches = list_matches(table, columns, matcher)
         typer.echo(table.describe(columns), err=True)

@@ -40,8 +40,10 @@ NO_PARTY = {VACANT: "vacant", NOT_CALLED: "not yet called", LEFT_OUT: "left out"
 NEW_MARK = " (new)"  # behind a name: it is a new party, whatever the record has
 INDEPENDENTS = re.compile(r"independents?|others?( parties)?", re.IGNORECASE)
 FILLERS = frozenset(("party", "movement", "the", "of", "and"))  # in a party's name
-TWO_NAMES = re.compile(r"(.+) [-–—] (.+)|(.+?) ?\((.+)\)")  # in full, and by its letters
+TWO_NAMES = re.compile(r"(.+) [-–—] (.+)|(.+?) ?\(([^,]+)\)")  # in full, and by its letters
 BETWEEN_PARTNERS = re.compile(r"\s*[/+–]\s*")
+# The letter or number on the ballot in "A. Socialdemokratiet", and the dots of "B.E.".
+BALLOT_MARK = re.compile(r"^(\w|\d\d)\. |(?<=\b\w)\.(?! )")
 MISSPELT = 0.75  # the least difflib ratio at which a new party may be a known one: NEOZ
 MIN_PREFIX = 3  # letters of a name that is cut short: Lab, Con
 
@@ -284,6 +286,8 @@ class PartyMatcher:
     def _match_both_names(self, text: str) -> PartyMatch | None:
         """Return the party of a text such as "Telugu Desam - TDP" or "Liberal/Libéral"."""
         name, letters = _split_name(text)
+        if (plain := BALLOT_MARK.sub("", text)) != text:
+            return self._match_names([plain]) or self._match_both_names(plain)
         if not letters:
             spellings = BETWEEN_PARTNERS.split(text)
             match = self._match_names(spellings) if len(spellings) > 1 else None
@@ -319,7 +323,9 @@ class PartyMatcher:
         for joint, parties in self._joint_names.items():
             if plain_words(joint) == plain_words(name):
                 return parties
-        found = [self._find(part) for part in BETWEEN_PARTNERS.split(name)]
+        listed = re.fullmatch(r".+ \((.+, .+)\)", name)  # "SPOLU (ODS, KDU-ČSL, TOP 09)"
+        parts = listed[1].split(", ") if listed else BETWEEN_PARTNERS.split(name)
+        found = [self._find(part) for part in parts]
         if any(len(keys) != 1 for keys in found):
             return ()
         partners = tuple(dict.fromkeys(keys[0] for keys in found))

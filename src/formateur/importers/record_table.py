@@ -26,11 +26,14 @@ from formateur.errors import (
     file_error,
     nearest,
 )
+from formateur.formatting import fold_text
 from formateur.importers.row_names import RowNames
 from formateur.importers.table_files import require_spelling
+from formateur.polling.poll_vocabulary import ColumnRole, match_role
 from formateur.storage.formats.cell_values import find_date_order, parse_count, parse_last_day
 from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import find_alias
+from formateur.storage.polities import library_polity
 
 MAX_QUOTED = 80  # characters of a line, in a message
 COLUMNS = (*COMMON_COLUMNS, *SEAT_COLUMNS, *GOVERNMENT_COLUMNS, *UNDATED_COLUMNS)
@@ -44,10 +47,21 @@ DAYS = {
     "as_of": "A day on which the row was true",
     "ignore": "Another",
 }
+# Patterns for the whole of a heading, in lower case and without accents.
+PREMIER = (
+    r"(new )?(prime minister|pm|premier( ministre)?|chancellor|prime(r|iro) ministro|taoiseach"
+    r"|(bundes)?kanzler|minister ?president|ministerprasident|statsminister"
+    r"|presidente del (gobierno|consiglio))"
+)
 SYNONYMS = {
-    "head_of_government": "head", "head_of_state": "president", "status": "state",
-    "in_office_since": "since", "took_office": "since", "sworn_in": "since",
-}  # fmt: skip
+    "country": r"land|pays|pais|paese",
+    "head": rf"head of government|regierungschef|{PREMIER}",
+    "president": r"head of state",
+    "party": r"partei|parti(do|to)?",
+    "since": r"(in office )?since|took office|sworn in|seit|depuis|desde|toma de posesion",
+    "cabinet": r"coalition|koalition|(governing|cabinet|coalition) parties|partidos en el gobierno",
+    "state": r"status",
+}
 
 
 @dataclass(frozen=True)
@@ -73,10 +87,10 @@ class RecordTable:
         headings = self.sheet.rows[self.sheet.find_headings(self._is_column)]
         columns = {self._column(heading) for heading in headings if heading}
         meant = {nearest(column, COLUMNS, SLIP) for column in columns}
-        if "seats" in meant:
+        if "seats" in meant or any(match_role(name)[0] is ColumnRole.SEATS for name in headings):
             return {"country", "members"} <= meant
-        has_subject = None not in meant or not columns.isdisjoint(SUBJECTS)
-        return "head" in columns or ("country" in meant and has_subject)
+        has_subject = None not in meant or not {*map(str.lower, headings)}.isdisjoint(SUBJECTS)
+        return "head" in columns or ("country" in meant and (has_subject or "president" in columns))
 
     def read(self, codes: Sequence[str], today: date, _client: object, /) -> Imported:
         """Return the rows of some polities; raise `RecordError` with every wrong cell."""
@@ -91,13 +105,15 @@ class RecordTable:
         if problems := problems or [problem for row in rows for problem in row.problems(today)]:
             raise RecordError(problems)
         rows = [row for row in rows if not codes or country_code(row.cells) in codes]
+        self._require_governing_premiers(rows)
         if self.sheet.guessed_encoding:
             require_spelling(self._new_names(rows, today), self.sheet.guessed_encoding)
         return replace(imported, rows=rows)
 
     def _column(self, heading: str) -> str:
-        name = re.sub(r"[ -]", "_", heading.lower())
-        return find_alias(self.roles, heading) or SYNONYMS.get(name, name)
+        words = _plain_heading(heading)
+        known = (column for column, pattern in SYNONYMS.items() if re.fullmatch(pattern, words))
+        return find_alias(self.roles, heading) or next(known, words.replace(" ", "_"))
 
     def _is_column(self, heading: str) -> bool:
         return self._column(heading) in COLUMNS
@@ -125,11 +141,26 @@ class RecordTable:
                 problems.append(block.misfit(line))
         return problems
 
+    def _require_governing_premiers(self, rows: Sequence[Row]) -> None:
+        """Raise `RecordError` if a prime minister would replace a president who governs."""
+        headings = self.sheet.rows[self.sheet.find_headings(self._is_column)]
+        unstated = [heading for heading in headings if not find_alias(self.roles, heading)]
+        if not any(re.fullmatch(PREMIER, _plain_heading(heading)) for heading in unstated):
+            return
+        for row in rows:
+            if row["head"] and library_polity(row.polity).file.head_of_state is None:
+                message = "here the head of state governs, and no prime minister is on record"
+                raise RecordError([row.problem("head", f"{message}; delete the row")])
+
     def _new_names(self, rows: Sequence[Row], today: date) -> Iterator[str]:
         for row in rows:
             if not "".join(row.cells.values()).isascii():
                 names = RowNames(row, FileDraft.open(row.polity).on(today))
                 yield from (name for name in names.unknown() if name not in self.typed_names)
+
+
+def _plain_heading(heading: str) -> str:
+    return re.sub(r"[_-]", " ", fold_text(heading))
 
 
 def _in_plain_form(row: Row, order: str) -> Row:

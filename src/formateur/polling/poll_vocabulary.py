@@ -40,6 +40,7 @@ HEADINGS = {
         r"((field ?work|field|poll|date|survey) )?(end|to|last date)( date)?|enddate|fecha fin",
         r"(field ?work|polling|survey)( dates?| period)?|(last )?dates?( s)? (conducted|of \w+)",
         r"dates|period[eo]?|(befragungs)?zeitraum|termin( badania)?|trabajo de campo",
+        r"rilevazione|erhebung\w*|terrain|veldwerk",
     ),
     ColumnRole.POLLSTER: (
         r"(pollster|poll(ing)? ?(firm|organi[sz]ation|house|company|agency))(?! id| rat)( .*)?",
@@ -50,6 +51,7 @@ HEADINGS = {
     ColumnRole.SAMPLE: (
         r"sample ?(size)?|n|size|respondents|befragte|stichprobe|muestra|amostra|campione",
         r"echantillon|steekproef|proba|vzorka|vzorek|valim|otos|urval|utvalg|δειγμα",
+        r"(antall? )?(spurte|adspurgte|svarande|intervju\w*)|interviews|intervistati|entrevistas",
     ),
     ColumnRole.POLITY: (r"polity|country|parliament( name)?", r"parliament id"),
     ColumnRole.SCOPE: (r"scope|area|(sub)?group|region|national poll",),
@@ -64,13 +66,14 @@ HEADINGS = {
         r"(vote )?share|pct|per ?cent(age)?|value|support|voting intention|result",
         r"prozent|procent|prosent|porcentaje|percentuale|poparcie|toetus|kannatus",
     ),
-    ColumnRole.SEATS: (r"seats|mandates|zetels|sitze|escanos|mandaty",),
+    ColumnRole.SEATS: (r"seats|mandat(es?|er|y|os)?|zetels|sitze|escanos",),
     ColumnRole.UNDECIDED: (
         r"(others? )?(undecided( voters)?|und|undec|(don ?t|do not) know|not sure)",
         r"unsure|uncertain|no ?party",
         r"none|no (answer|vote|preference)|refused|(would|will) not vote|won t vote|non voters",
         r"abs|abst|abstain|abstentions?|unentschlossene?|weiss nicht|nichtwahler|weet niet",
-        r"indecis(i|os)?|ns nc|ns nr|nsp|astenuti|nehotarati|osakra|vet ej|vet ikke|ved ikke",
+        r"indecis(i|os)?( astenuti)?|ns nc|ns nr|nsp|astenuti|nehotarati",
+        r"osakra|vet ej|vet ikke|ved ikke",
         r"niezdecydowani|nie wiem|trudno powiedziec|nerozhodnuti|neviem|nevie|nevim?|neodlucni",
         r"neopredeljeni|ne vem|bizonytalan(ok)?|ei oska oelda|eelistuseta|eos|ei osaa sanoa",
         r"neizlemusi|oakve.nir|αναποφασιστοι|δξ δα|нерешили|מתלבטים",
@@ -90,7 +93,8 @@ HEADINGS = {
 }
 # "<9" is not among them: such a list may win seats.
 NOT_REPORTED = re.compile(
-    r"(?i)[-–—−?.*]*(n/? ?a)?|nan|null|not available|(<|under |below )(?! ?([6-9]|\d\d)).*"
+    r"(?i)[-–—−?.*]*(n/? ?a)?|[nk]\. ?[adr]\.?|nan|null|not available"
+    r"|(<|under |below )(?! ?([6-9]|\d\d)).*"
 )
 FIGURE = re.compile(r"(\d{1,4}(?:[.,]\d+)?|\.\d+) ?(%)?\**")
 

@@ -24,8 +24,8 @@ SEAT_WORDS = {
         r"|無所属|무소속|независим\w+|مستقل\w*"
     ),
     TOTAL: (
-        r"((grand|sub) ?)?(tota+l(s|e|es|t)?|totaux)( .*)?|sum(me|ma)?|all( parties)?"
-        r"|(ins)?gesamt\w*|zusammen|razem|ogolem|celkem|spolu|osszesen|yhteensa|kokku|i alt"
+        r"((grand|sub) ?)?(tota+l(s|e|es|t)?|totaux|i alt)( .*)?|sum(me|ma)?|all( parties)?"
+        r"|(ins)?gesamt\w*|zusammen|razem|ogolem|celkem|spolu|osszesen|yhteensa|kokku"
         r"|toplam|ukupno|skupaj|всего|итого|общо|усього|συνολο|合計|المجموع|(for a )?majority"
     ),
 }

@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import islice
 from textwrap import shorten
 from typing import NamedTuple
 
 from formateur.errors import RecordError, file_error
 from formateur.formatting import join_list
 from formateur.polling.poll_vocabulary import ColumnRole, match_role
-from formateur.storage.formats.sheets import Sheet
+from formateur.storage.formats.sheets import MAX_TITLE_ROWS, Sheet
 from formateur.storage.party_aliases import find_alias
 
 ROLE_PREFIX = "column:"  # among a user's aliases, before a role
@@ -85,9 +86,20 @@ def poll_table(block: Sheet) -> PollTable:
     columns += [ColumnName(label or f"column {number}") for number, label in enumerate(labels, 2)]
     rows = {}
     for line, row in block.body.items():
+        if sum(map(bool, row)) == 1 and line == max(block.rows):
+            continue  # a note below the table
         cells = zip(row if block.fits(row) else (), columns, strict=False)
         rows[line] = [PollCell(cell, (column,)) for cell, column in cells]
     return PollTable(block.source, columns, rows, guessed_encoding=block.guessed_encoding)
+
+
+def with_rows_of_polls(sheet: Sheet) -> Sheet:
+    """Return a sheet as it is; or turned, if it has a column for each poll."""
+    roles = {heading_role(row[0], {}) for row in islice(sheet.rows.values(), MAX_TITLE_ROWS)}
+    is_turned = ColumnRole.POLLSTER in roles and not roles.isdisjoint(DATE_ROLES)
+    found = sheet.rows[sheet.find_headings(lambda cell: heading_role(cell, {}))]
+    is_upright = sum(bool(heading_role(cell, {})) for cell in found) > 1
+    return sheet.turned() if is_turned and not is_upright else sheet
 
 
 def heading_role(heading: str, aliases: Mapping[str, str]) -> ColumnRole | None:

@@ -13,7 +13,7 @@ from formateur.errors import FormateurError, RecordError, file_error
 from formateur.importers import MAX_BYTES
 from formateur.importers.http import Client, unexpected_answer, unreadable_answer
 from formateur.importers.parsing import Limits, ParseError, Parser
-from formateur.importers.polls.poll_layout import heading_role, poll_table
+from formateur.importers.polls.poll_layout import heading_role, poll_table, with_rows_of_polls
 from formateur.importers.polls.poll_sources import (
     DAWUM_COLUMNS,
     SWEDISH_COLUMNS,
@@ -86,7 +86,7 @@ def open_file(path: Path, encoding: str | None = None) -> str | list[Sheet]:
     text = "" if content.startswith(WORKBOOK_STARTS) else decode(content, path, encoding)[0]
     if JSON_START.match(text) or WIKITEXT.search(text):
         return text
-    return open_table(content, str(path), encoding)
+    return [*map(with_rows_of_polls, open_table(content, str(path), encoding))]
 
 
 def read_polls(

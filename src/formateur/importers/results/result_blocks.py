@@ -14,7 +14,7 @@ from formateur.importers.results.result_columns import (
     share_on_record,
     text_columns,
 )
-from formateur.importers.results.result_table import ResultTable, Rows, is_number, transposed
+from formateur.importers.results.result_table import ResultTable, Rows, is_number
 from formateur.storage.formats.sheets import Sheet
 from formateur.syntax.name_slots import MAX_NAME_WORDS
 from formateur.syntax.seat_words import INDEPENDENT, match_seat_word
@@ -24,8 +24,8 @@ def find_blocks(sheet: Sheet, matcher: PartyMatcher) -> list[ResultTable]:
     """Return the tables of a sheet, with a row for each party or member; there is at least one."""
     blocks = _stacked(sheet)
     if not any(has_parties(block, matcher) and find_readings(block, matcher) for block in blocks):
-        rows = transposed([*sheet.rows.values()]) if len(sheet.rows) <= MAX_NUMBER_COLUMNS else []
-        turned = ResultTable.of(rows) if rows else None
+        is_short = len(sheet.rows) <= MAX_NUMBER_COLUMNS
+        turned = ResultTable.of([*sheet.turned().rows.values()]) if is_short else None
         if turned and has_parties(turned, matcher) and find_readings(turned, matcher):
             blocks = [turned]
         else:

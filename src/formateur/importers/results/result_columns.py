@@ -66,7 +66,9 @@ class NoSeatsError(FormateurError):
 
     def __init__(self, table: ResultTable, party: int) -> None:
         top = [*table.headings, *chain(*table.rows[:2])]
-        has_votes = any(VOTE_HEADING.search(heading_words(cell)) for cell in top)
+        has_votes = any(map(is_number, chain(*table.rows))) and any(
+            VOTE_HEADING.search(heading_words(cell)) for cell in top
+        )
         found = "has votes, but no seats" if has_votes else "seems to have no seats"
         super().__init__(
             f"the table {found}. An election needs the seats won, not votes: "

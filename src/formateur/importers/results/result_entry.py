@@ -96,7 +96,7 @@ def require_known_spelling(
     for block in find_blocks(sheet, matcher):
         for columns in find_readings(block, matcher):
             names += [name for name in block.parts(columns) if name not in typed]
-    matches = [matcher.match(name) for name in names if not name.isascii()]
+    matches = [matcher.propose(name) for name in names if not name.isascii()]
     new = [match.name for match in matches if match.holder == NEW_PARTY and not match.partners]
     require_spelling(new, sheet.guessed_encoding)
 
@@ -120,7 +120,7 @@ def list_matches(table: ResultTable, columns: ResultColumns, matcher: PartyMatch
     matches, other_names = MatchList(matcher), _other_names(table, columns.party, matcher)
     for name, won in seats.most_common():
         item = matches.add((name, *other_names.get(name, ())), won)
-        if name == find_total(seats) and item.match.holder == NEW_PARTY:
+        if name == find_total(seats) and (item.match.doubt or item.match.holder == NEW_PARTY):
             item.match = PartyMatch(LEFT_OUT, f"{name!r} has as many seats as all others together")
         elif name == NO_NAME:
             item.match = PartyMatch(

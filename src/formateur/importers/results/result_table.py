@@ -92,10 +92,12 @@ class ResultTable:
         """Return the table in a sheet, which may have titles, and any rows of headings."""
         sheet = _aligned(sheet)
         heading_rows = _find_heading_rows(sheet)
-        headings = []
+        headings, year = [], ""
         for index in range(len(sheet[0])):
-            parts = (sheet[row][index] for row in heading_rows)
-            headings.append(" ".join(filter(None, parts)))
+            top, *parts = [sheet[row][index] for row in heading_rows] or [""]
+            if top or not any(parts):  # else the year of a merged cell goes on
+                year = top if YEAR.search(top) else ""
+            headings.append(" ".join(filter(None, [top or year, *parts])))
         above = sheet[heading_rows.start - 1] if heading_rows.start else []
         return cls(headings, sheet[heading_rows.stop :], " ".join(filter(None, above)))
 
@@ -191,13 +193,6 @@ class ResultTable:
                 f" Only rows with “{columns.only[1]}” under “{self.labels[columns.only[0]]}” count."
             )
         return text
-
-
-def transposed(sheet: Rows) -> Rows:
-    """Return a sheet with its columns as rows, and without its titles."""
-    sheet = _aligned(sheet)
-    rows = [row for row in sheet if sum(map(bool, row)) > 1]
-    return [[*column] for column in zip(*rows, strict=True) if any(column)]
 
 
 def find_total(seats: Counter[str]) -> str | None:

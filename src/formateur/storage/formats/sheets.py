@@ -16,7 +16,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from io import StringIO
-from itertools import islice, pairwise
+from itertools import islice, pairwise, zip_longest
 
 from formateur.errors import Problem, RecordError, file_error
 from formateur.formatting import count, printable
@@ -120,6 +120,12 @@ class Sheet:
                 records[line] = dict(zip(headings, row, strict=False))
         return records
 
+    def turned(self) -> "Sheet":
+        """Return it with its columns as rows, and without its titles."""
+        rows = [row for row in self.rows.values() if _count_filled(row) > 1] or self.rows.values()
+        columns = [[*column] for column in zip_longest(*rows, fillvalue="") if any(column)]
+        return replace(self, rows=dict(enumerate(columns, 1)))
+
     def as_text(self) -> str:
         """Return it as a spreadsheet copies it, which `parse_sheet` reads as the same table."""
         text = StringIO()
@@ -145,8 +151,8 @@ def parse_sheet(text: str, source: str) -> Sheet:
     """
     text = re.sub(r"\Asep=.(?=\r?\n)", "", text)  # Excel's own line
     lines = text.splitlines()
-    if len(text.strip().splitlines()) == 1:  # "Labour 411, Conservatives 121"
-        lines = re.split(r"(?<=\d)[,;] ", text.strip())
+    if len(text.strip().splitlines()) == 1:  # "At midnight: Labour 411, Conservatives 121"
+        lines = re.split(r"(?<=\d)[,;] ", re.sub(r"^.*: (?=[^\d\s].*\d[,;] )", "", text.strip()))
     if delimiter := _find_delimiter([*islice(filter(str.strip, lines), SAMPLED_LINES)]):
         return clean_sheet(Sheet(source, _split_cells(text, source, delimiter)))
     return clean_sheet(Sheet(source, dict(enumerate(map(_split_figures, lines), 1))))
