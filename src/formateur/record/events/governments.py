@@ -592,15 +592,10 @@ MatterKind = Literal[
 
 
 class Denial(FrozenModel):
-    """What was due by the day, and came to nothing.
-
-    Attributes
-    ----------
-    did_not_happen
-        The kinds of matter that were due: a vote that was not held, or a mandate that ran out.
-    """
+    """What was due by the day, and came to nothing."""
 
     did_not_happen: tuple[MatterKind, ...]
+    """The kinds of what was due, such as a vote that was not held or a mandate that ran out."""
 
 
 @kind
