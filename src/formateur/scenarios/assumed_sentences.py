@@ -36,6 +36,7 @@ from formateur.syntax.parser import (
     parse_assumption,
 )
 from formateur.syntax.restatements import find_conceded, find_restated
+from formateur.syntax.unread_words import QUALIFIED_REFUSAL
 
 MAX_CLAUSES = 6
 MAX_SUGGESTIONS, MAX_TRIED = 5, 20
@@ -134,6 +135,8 @@ def _assume_or_suggest(scenario: Scenario, text: str) -> Scenario:
         return understood
     refuse_undoing(text, scenario.after)
     refusal = _build_refusal(scenario, text)
+    if re.search(QUALIFIED_REFUSAL, text):  # every suggestion would overstate one half of it
+        raise SentenceError(text, f"{ADVICE.split(refusal.why)[0]}; use a form")
     ranked = rank_suggestions(text, scenario.after, refusal.choices)
     raise _with_suggestions(refusal, scenario, ranked)
 

@@ -1,9 +1,10 @@
 """Sentence patterns for changes of government: cabinet parties, resignations, confidence votes."""
 
+from formateur.constitution.step_text import step_label
 from formateur.errors import ModelError, SentenceError
 from formateur.formatting import capitalize, format_date
 from formateur.record.descriptions import conjugate, describe_office
-from formateur.record.events import CabinetChange
+from formateur.record.events import CabinetChange, Call
 from formateur.record.model.commitments import Backs
 from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
@@ -15,6 +16,7 @@ from formateur.syntax.name_slots import HEAD_OF_STATE, person_name
 from formateur.syntax.step_slots import (
     censure_without_successor,
     confidence_votes,
+    motions_awaiting_vote,
     no_confidence_motions,
     require_pending,
 )
@@ -288,9 +290,11 @@ def _has_portfolio(title: str) -> bool:
 
 @sentence_pattern(
     "Merz resigns.",
-    "{who:person} [and [all | entirety] [of] <cabinet>] <resign> [as {office:any_office}]",
-    "{office:any_office} [{who:person}] <resign>",
-    "<cabinet> <resign>",
+    (
+        "({who:person} [and [all | entirety] [of] <cabinet>] <resign> [as {office:any_office}] "
+        "| {office:any_office} [{who:person}] <resign> "
+        "| <cabinet> <resign>) [<stays on>]"
+    ),
     (
         "{:authority} (accept | approve) "
         "(resignation [request] of ({who:person} | <cabinet>) "
@@ -305,6 +309,8 @@ def interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpret
     situation = sentence.situation
     holders = situation.state.holders
     leading_office = situation.procedure.leading_office or ""
+    if slots.pop("stays", None) and not _is_left_as_caretaker(situation, slots):
+        return
     if ruler := _head_of_state_meant(situation, slots):
         office = situation.procedure.head_of_state_office
         # Without an office of the rules, `oaths.complete_tenure` adds their title.
@@ -331,6 +337,16 @@ def interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpret
             yield {"resigns": {"who": holders[office], "offices": {office: "vacant"}}}
         else:
             yield {"office": {office: "vacant"}}
+
+
+def _is_left_as_caretaker(situation: Situation, slots: Data) -> bool:
+    """Return whether ``slots`` name a head of government who stays on after a resignation."""
+    procedure, head = situation.procedure, situation.government.head
+    office = procedure.leading_office
+    if not office or office == procedure.head_of_state_office:
+        return False
+    is_head = slots.get("who", head) == head and slots.get("office", office) == office
+    return is_head and procedure.offices[office].until_filled not in situation.state.holders
 
 
 def _head_of_state_meant(situation: Situation, slots: Data) -> str | None:
@@ -522,10 +538,11 @@ def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> In
     steps = no_confidence_motions(procedure) if is_censure else confidence_votes(sentence)
     if is_censure and not survives:
         steps = censure_without_successor(procedure)
+    steps = _with_pending_motion(require_pending(steps, sentence), sentence, slots)
     if not steps:
         for counts in _tallies(slots, None, passed=has_passed):
             yield {"confidence_vote": vote_without_rule({**slots, "counts": counts})}
-    for step in require_pending(steps, sentence):
+    for step in steps:
         is_against_government = (
             procedure.is_censure_motion(step) or procedure.elements[step].votes_on == "rejection"
         )
@@ -540,6 +557,27 @@ def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> In
         needed = None if quotas.at_full_attendance else quotas.in_favour
         for counts in _tallies(slots, needed, passed=passed):
             yield {"ballot": {"step": step, **counts, "outcome": outcome}}
+
+
+def _with_pending_motion(named: list[str], sentence: TokenizedSentence, slots: Data) -> list[str]:
+    """Return the votes that a report can mean, since it may call either motion by either name.
+
+    That is the motion which is called for the day; or any that is pending, and the one ``named``.
+    """
+    situation, procedure = sentence.situation, sentence.situation.procedure
+    on_government = procedure.motions_of_kind("censure") + procedure.motions_of_kind("confidence")
+    pending = [step for step in motions_awaiting_vote(sentence) if step in on_government]
+    if not pending or {*named} & {*pending}:
+        return named
+    if "counts" in slots:  # "in favour" may be of the government, or of the motion against it
+        raise ModelError(
+            f"{step_label(procedure, pending[0])} is pending; "
+            "call it that and give the votes on it, or use a form for another vote"
+        )
+    calls = [entry.what for entry in situation.valid_entries if isinstance(entry.what, Call)]
+    days = {call.step: call.sitting for call in calls if not call.cancels}
+    today = situation.requested_day or situation.day
+    return [step for step in pending if days.get(step) == today] or named + pending
 
 
 def _tallies(slots: Data, needed: int | None, *, passed: bool) -> list[Data]:

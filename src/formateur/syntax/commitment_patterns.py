@@ -102,6 +102,8 @@ def _is_faction(sentence: TokenizedSentence, start: int, end: int) -> bool:
     """Return whether words may mean only part of a party: "SPD rebels", "centrist Democrats"."""
     first = sentence.skip_fillers(start)
     words = sentence.words[first:end]
+    if not words:  # a party's letter, such as Denmark's A, is also an article
+        return False
     is_described = words[0] in PARTY_DESCRIPTORS | COLOUR_WORDS and not any(
         sentence.words[name_end] != "wing"
         for name_end, _ in sentence.match_slot("known_actor", first)

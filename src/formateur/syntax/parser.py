@@ -57,7 +57,7 @@ from formateur.syntax.normalization import (
     strip_asides,
 )
 from formateur.syntax.unread_figures import dropped_dates, dropped_figures
-from formateur.syntax.unread_words import may_go_unread
+from formateur.syntax.unread_words import CONTRARY, may_go_unread
 from formateur.syntax.vocabulary import (
     DRAFT_WORDS,
     FILLERS,
@@ -533,7 +533,7 @@ def _build_unread_error(text: str, situation: Situation) -> SentenceError | None
                 continue
             problem = f"“{part.strip(' ,;:.()')}” is not understood, and may change the meaning"
             remedy = "use a form, or begin with 'Note:'"
-            if re.search(DOUBT, part):
+            if re.search(DOUBT, part) or re.search(CONTRARY, part):
                 return SentenceError(text, f"{problem}; {remedy}")
             remedy = f"if it does, {remedy}; this would work without it:"
             return SentenceError(text, f"{problem}; {remedy}", [parsed.as_suggestion(situation)])
@@ -579,7 +579,7 @@ def _is_slip(typed: str, word: str) -> bool:
 
 def _parse_with_words_dropped(text: str, situation: Situation) -> ParsedSentence | None:
     """Parse the main clause with as few consecutive words dropped as possible; None if in vain."""
-    if re.search(DOUBT, text):
+    if re.search(DOUBT, text) or re.search(CONTRARY, text):
         return None
     main_clause = re.split(MAIN_CLAUSE_END, strip_asides(text, situation))[0]
     for shortened in _shortened_texts(main_clause.split()[:MAX_SHORTENED_WORDS]):

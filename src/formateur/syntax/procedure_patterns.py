@@ -603,6 +603,7 @@ def _interpret_skipped_step(sentence: TokenizedSentence, slots: Data) -> Interpr
         "({:head} | <cabinet> | {:authority}) [will | to] "
         "(call | announce | set | schedule | face | seek | hold) {step:step} [for] {sitting:day}"
     ),
+    "{:parliament} (will | [be] [set | due] to) vote on {step:step} {sitting:day}",
     note="Any vote; or 'the vote on 30 June is called off'.",
 )
 def _interpret_scheduled_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
@@ -653,13 +654,18 @@ def _interpret_vote_on_candidate(sentence: TokenizedSentence, slots: Data) -> In
     "A vote of no confidence is announced.",
     "{step:step} be (announced | moved | tabled | filed | submitted) [by <movers>]",
     "<government> [will | to] (announce | call [for] | seek | ask for | face) {step:step}",
-    "<movers> (file | submit | table | move | launch | present) {step:step}",
+    (
+        "<movers> (file | submit | table | move | launch | present) {step:step} "
+        "[[and | with] vote [be] (called | set | scheduled) for {sitting:day}]"
+    ),
     fallback=True,
     note="Or 'is tabled by' parties. That is news; votes are counted once it has a day.",
 )
 def _interpret_announced_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
-    """Yield the event for a motion or confidence vote being announced without a date."""
-    if slots["step"] not in sentence.situation.procedure.steps or "confidence" in sentence.words:
+    """Yield the announcement of a motion or confidence vote, and its call if it has a day."""
+    if day := slots.pop("sitting", None):
+        yield [{"announces": slots}, {"calls": {"step": slots["step"], "sitting": day}}]
+    elif slots["step"] not in sentence.situation.procedure.steps or "confidence" in sentence.words:
         yield {"announces": slots}
 
 

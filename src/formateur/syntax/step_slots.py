@@ -18,6 +18,7 @@ from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.derived.first_vote import awaited_first_vote
 from formateur.record.descriptions import describe_last_step
+from formateur.record.events.votes import pending_motions
 from formateur.record.polity import Situation
 from formateur.record.state.party_names import name_words
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
@@ -183,6 +184,13 @@ def confidence_votes(sentence: TokenizedSentence) -> list[str]:
     return procedure.motions_of_kind("confidence")
 
 
+def motions_awaiting_vote(sentence: TokenizedSentence) -> list[str]:
+    """Return the undecided motions that a loose wording may mean; in a file it means none."""
+    situation = sentence.situation
+    is_loose = sentence.lenient and not situation.awaits_government
+    return [*pending_motions(situation)] if is_loose else []
+
+
 @slot("step")
 def match_step(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a step or motion, such as "the election of a president"; the value is its id."""
@@ -214,15 +222,22 @@ def _match_step_synonyms(sentence: TokenizedSentence, position: int) -> Iterator
     )
     for end, slots in sentence.match(office_vote, position):
         yield end, voting_steps_for_office(slots.get("office", "president"), procedure)
-    for end, _ in sentence.match("<no confidence> [(in | against) <government>]", position):
+    for end, _ in sentence.match(
+        "[vote on] <no confidence> [(in | against) <government>]", position
+    ):
         yield end, no_confidence_motions(procedure)
     confidence = (
         "(<confidence> | investiture [vote]) [(in | on) <government>] | vote on <government>"
     )
     for end, _ in sentence.match(confidence, position):
         yield end, confidence_votes(sentence)
-    for end, _ in sentence.match(sitting.replace("election | ", ""), position):
-        yield end, next_voting_steps(sentence)
+    for end in sentence.match_ends("[vote on] motion", position):
+        yield end, motions_awaiting_vote(sentence)
+    for end in sentence.match_ends(sitting.replace("election | ", ""), position):
+        undated = [] if sentence.situation.sittings else motions_awaiting_vote(sentence)
+        yield end, undated or next_voting_steps(sentence)
+        if sentence.lenient:
+            return  # "the vote" is not whichever step has that id
     for name in procedure.formation_elements:  # a step may also be named by its id
         end = position + len(name_words(name))
         if end <= len(sentence.tokens) and sentence.text_between(position, end) == name:

@@ -71,6 +71,9 @@ LIMIT = (
     r", (?:assuming|barring|excluding|once|pending|providing|when|without|with [^,]+ as|"
     r"(?:in|from|at) the \w+ (?:round|ballot))\b"
 )
+# With such words left out, the rest may say the opposite, and so is not even offered.
+CONTRARY = rf"{LIMIT}|\b(?:though|although|yet|however|from (?:the )?outside)\b"
+QUALIFIED_REFUSAL = rf"(?:\b(?:not|never|refuses?|rules? out)|n['’]t)\b.*(?:{CONTRARY})"
 # "Backs Merz over pensions" promises no vote. It is searched for in "kept|dropped".
 OPINION_ON_ISSUE = (
     r"\b(?:back|support|oppose|reject)\w* (?!.*\b(?:as|for|from|to|motion|vote)\b.*\|).*\|,? over"

@@ -125,6 +125,10 @@ SYNONYMS = {
         "((offer | intend | announce [intention | plan]) to | will | [be set] to) <resign> "
         "| (offer | announce) [upcoming] resignation"
     ),
+    "stays on": (
+        "[but | and] [will] (stay | remain | continue) [on | in office] "
+        "(as caretaker [{:office} | government] | in caretaker (role | capacity)) {stays=yes}"
+    ),
     "dismiss": "(dismiss | fire | sack | remove)",
     "election": "[early | snap | new | fresh] [general | parliamentary] election",
     "movers": "({by:actors} | {by:anybodies} | [{:country}] ~ opposition [party | <members>])",

@@ -248,6 +248,7 @@ class NeverWith(Commitment):
             "<not> (govern | work | cooperate | [<take part in>] <any cabinet> [talks]) "
             "(with | that (include | contain) | including) {never_with}"
         ),
+        "<not> (back | support) <any cabinet> (that (include | contain) | including) {never_with}",
         "rule out {never_with}",
         "sit in no cabinet with {never_with} {cabinet_only=true}",
     )
