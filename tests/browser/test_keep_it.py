@@ -138,4 +138,5 @@ def test_a_double_click_saves_once_and_the_next_entry_is_at_hand(page: Page, hom
     assert saved(home).count("entered:") == 1
     page.get_by_role("link", name="Enter the next event").click()
     expect(page.get_by_label("What happened, in one sentence")).to_be_in_viewport()
-    expect(page).to_have_url(re.compile(r"slovakia\.html#server-edit$"))
+    expect(page.locator("#server-edit")).to_be_focused()
+    expect(page).to_have_url(re.compile(r"slovakia\.html$"))  # a bookmark does not say "Saved"
