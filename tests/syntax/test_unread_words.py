@@ -40,6 +40,7 @@ FRAMES = [
     "{} in the regions",
     "{} on pensions",
     "{} for now",
+    "{} after the next election",
     "{} for one session",
     "{} at the earliest in spring",
     "{} only in part",
@@ -145,7 +146,12 @@ def test_a_restriction_is_refused_or_changes_the_event(
     ],
 )
 @pytest.mark.parametrize(
-    "sentence", ["The SPD leaves the cabinet", "The Greens will not govern with the AfD"]
+    "sentence",
+    [
+        "The SPD leaves the cabinet",
+        "The SPD will leave the cabinet",
+        "The Greens will not govern with the AfD",
+    ],
 )
 def test_a_report_may_say_who_said_it_why_and_with_what_result(sentence: str, ending: str) -> None:
     situation = situation_on(*GERMANY[:2])
@@ -160,6 +166,8 @@ def test_a_report_may_say_who_said_it_why_and_with_what_result(sentence: str, en
         ("The Greens will not join a government that needs the AfD", "that needs the AfD"),
         ("The Greens will not back Merz before the budget passes", "before the budget passes"),
         ("The SPD leaves the cabinet unless taxes are cut", "unless taxes are cut"),
+        ("The SPD will leave the cabinet after Easter", "after Easter"),
+        ("The SPD says it will quit the cabinet after the budget vote", "after the budget vote"),
         ("In the event of a tie, the Greens back Merz", "In the event of a tie"),
         ("The SPD, except its left wing, backs Merz", "except its left wing"),
         ("Merz resigns (on paper)", "on paper"),

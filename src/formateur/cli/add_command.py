@@ -106,7 +106,7 @@ def add(
         typer.Option(
             "--source",
             metavar="URL",
-            help="Its source: a web address, or the id of a source on record.",
+            help="Its source: a web address, a headline, or the id of a source on record.",
         ),
     ],
     date: Annotated[

@@ -128,7 +128,7 @@ def propose_event(
     day, sentence
         When the event happened, and what happened: as text, or typed.
     source
-        ``url`` is an address, or the id of a source that the record has. ``title``, ``publisher``
+        ``url`` is an address, a headline, or the id of a source on record. ``title``, ``publisher``
         and ``date`` describe a new source. Without an address, ``file`` names the user's table.
     extra_keys
         Further keys of the entry, such as ``id``, ``confidence``, ``note`` or ``firmness``. Those

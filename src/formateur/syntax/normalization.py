@@ -80,7 +80,7 @@ FUTURE_CUE = (
 TIME_LIMIT_CUE = r"\b(?:for|until|by|to|of|from|since) $"  # precedes a date that limits a period
 DOUBT = (
     r"(?i)\b(?:if|unless|provided|should|den(?:y|ies|ied)|rumou?r\w*|false(?:ly)?|reportedly|"
-    r"unconfirmed|not confirmed|in the event|as long as|only as|in (?:his|her) party)\b|\?"
+    r"hoax|unconfirmed|not confirmed|in the event|as long as|only as|in (?:his|her) party)\b|\?"
 )
 QUESTION = (
     r"(?i)^(?:(?:and |so )?what (?:(?:happens|(?:would|will) happen) )?if|"

@@ -24,7 +24,7 @@ ATTRIBUTION = (
     rf"state|local|government|media) (?:[^\s,]+ ){{0,8}}{SAYING}"
 )
 CAUSE = (
-    r"after(?! (?:the |a )?(?:next|\w+ (?:round|ballot))\b)|amid(?:st)?|over|following|because|"
+    r"after(?! (?:the |a )?\w+ (?:round|ballot)\b)|amid(?:st)?|over|following|because|"
     r"(?:due|owing|thanks) to|despite|citing|ahead of|under pressure|"
     r"in (?:protest|response|reaction|the wake|the aftermath)|on (?:the )?(?:grounds|charges)|"
     r"(?:just |only |less than )?(?:\w+ )?(?:minute|hour|day|week|month|year)s? (?:after|before)|"
@@ -83,6 +83,12 @@ INCOMPLETE_CLAUSE = (
     r"\b(?:comes?|came|deal|support|backing|(?:leaves?|left|quits?) (?:the )?parliament)\| "
     r"(?!after|amid)"
 )
+# "Will leave after a row" gives the cause of an exit, but "will leave after Easter" puts it off.
+TIME_TO_COME = (
+    r"\|,? after (?:the |a )?next\b|"
+    r"\bwill (?:leave|quit|exit|pull|walk|withdraw|end|(?:re)?join|enter|return|replace)\b.*"
+    r"\|,? after (?!an? |\w+ing\b|.*\b[a-z]+ed\b)"
+)
 
 
 def may_go_unread(kept: str, dropped: str, *, is_promise: bool = False) -> bool:
@@ -112,4 +118,5 @@ def may_go_unread(kept: str, dropped: str, *, is_promise: bool = False) -> bool:
     )
     if not is_listed or re.search(LIMIT, dropped):
         return False
-    return not re.search(f"{OPINION_ON_ISSUE}|{INCOMPLETE_CLAUSE}", f"{kept}|{dropped}")
+    misleading_cut = f"{OPINION_ON_ISSUE}|{INCOMPLETE_CLAUSE}|{TIME_TO_COME}"
+    return not re.search(misleading_cut, f"{kept}|{dropped}")
