@@ -13,6 +13,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from functools import lru_cache
 from itertools import chain
 from pathlib import Path
 
@@ -29,7 +30,7 @@ from formateur.storage.formats.cell_values import (
     parse_last_day,
 )
 from formateur.storage.formats.csv_format import write_csv
-from formateur.storage.formats.sheets import Sheet, parse_sheet, read_sheet
+from formateur.storage.formats.sheets import read_sheet
 
 Notes = dict[str, str]  # the cells of a poll in columns of text that the user has added
 SHIPPED_POLLS = LIBRARY / "polls"
@@ -67,7 +68,7 @@ def shipped_polls(polity_id: str) -> list[Poll]:
     path = SHIPPED_POLLS / f"{polity_id}.newest.csv"
     if not path.is_file():
         return []
-    return [poll for poll, _ in _parse_polls(parse_sheet(path.read_text("utf-8"), str(path)))]
+    return [poll for poll, _ in _parse_polls(path.read_bytes(), str(path), "utf-8")]
 
 
 def public_source(polity: Polity) -> str | None:
@@ -250,18 +251,21 @@ def _read_averages(polity_id: str, first: date, last: date) -> Iterator[PollAver
             )
 
 
-def _read_polls(path: Path) -> list[tuple[Poll, Notes]]:
+def _read_polls(path: Path) -> Sequence[tuple[Poll, Notes]]:
     """Return the polls in a file of the user's folder, which a spreadsheet may have saved anew."""
     if not path.is_file():
         return []
     try:
-        return _parse_polls(read_sheet(path.read_bytes(), str(path)))
+        return _parse_polls(path.read_bytes(), str(path))
     except OpenQuestionError as error:
         raise file_error(path, f"{error.question} Write its dates as 2025-02-22") from None
 
 
-def _parse_polls(sheet: Sheet) -> list[tuple[Poll, Notes]]:
-    rows = sheet.records(POLL_COLUMNS)
+@lru_cache(maxsize=4)  # one forecast asks for a polity's polls a hundred times
+def _parse_polls(
+    content: bytes, source: str, encoding: str | None = None
+) -> Sequence[tuple[Poll, Notes]]:
+    rows = read_sheet(content, source, encoding).records(POLL_COLUMNS)
     order = find_date_order(row["date"] for row in rows.values())
     parties, polls, problems = set[str](), [], []
     for row in rows.values():
@@ -273,7 +277,7 @@ def _parse_polls(sheet: Sheet) -> list[tuple[Poll, Notes]]:
             polls.append((_parse_poll(row, parties, order), notes))
         except ValueError as error:
             message = f"{error}; mend it, or delete the file and import again"
-            problems.append(Problem(sheet.source, line, 1, "row", message))
+            problems.append(Problem(source, line, 1, "row", message))
     if problems:
         raise RecordError(problems)
     return polls
