@@ -8,6 +8,7 @@ from datetime import date
 from formateur.dates import MONTH, parse_day
 from formateur.errors import OpenQuestionError, TableReading
 from formateur.formatting import fold_text, format_date
+from formateur.voting.scalars import YEARS
 
 DAY_FIRST, MONTH_FIRST = "day-first", "month-first"
 COUNT = r"\d{1,3}(?:(?:[.,] ?|[ '’])\d{3}){1,4}|\d{1,15}"  # with any separator of thousands
@@ -85,15 +86,17 @@ def parse_last_day(
 
     Examples
     --------
-    >>> cells = "28 Feb–3 Mar", "July 2–6", "01 Nov 22", "Sep"
+    >>> cells = "28 Feb–3 Mar", "July 2–6", "01 Nov 22", "Sep", "9999-12-31"
     >>> [str(parse_last_day(cell, year=2021)) for cell in cells]
-    ['2021-03-03', '2021-07-06', '2022-11-01', '2021-09-30']
+    ['2021-03-03', '2021-07-06', '2022-11-01', '2021-09-30', 'None']
     """
     text = _plain(cell)
     try:
         own_year, month, day = _numeric_day(text, order) or _named_day(text, year)
         if len(own_year) == len("26"):
             own_year = f"{20 if int(own_year) < CENTURY_PIVOT else 19}{own_year}"
+        if int(own_year) not in YEARS:
+            return None
         last = monthrange(int(own_year), int(month))[1]
         return date(int(own_year), int(month), int(day or last)) if day or not needs_day else None
     except ValueError:
