@@ -4,6 +4,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterator
+from dataclasses import replace
 from html import unescape
 from pathlib import Path
 
@@ -131,6 +132,12 @@ def test_the_sentence_that_fails_is_named_kept_and_corrected(client: Client) -> 
 
 def test_the_poll_form_offers_polled_parties_that_have_no_seats() -> None:
     assert {*POLL, "BSW"} <= {*polled_parties(fm.load("Germany").on("2025-12-01"))}
+
+
+def test_the_poll_form_joins_sister_parties_that_a_result_has_both_together_and_apart() -> None:
+    germany = fm.load("Germany").on("2025-12-01")
+    seats = {**germany.seats, "cdu_csu": {"": 1}}
+    assert polled_parties(replace(germany, seats=seats)) == polled_parties(germany)
 
 
 @pytest.mark.costly
@@ -311,6 +318,7 @@ def test_every_answer_to_schemathesis_is_as_described(client: Client, tmp_path: 
     command += ["--checks", ",".join(["not_a_server_error", *map("{}_conformance".format, checks)])]
     command += ["--phases", "examples,fuzzing", "--max-examples", "20", "--max-redirects", "0"]
     command += ["--generation-deterministic", "--request-timeout", "60"]
+    command += [f"--header=Authorization: {AUTHORIZATION['Authorization']}"]
     command += ["--exclude-path", "/update"]  # it would use the network
     process = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8")  # noqa: S603 - our own command
     assert process.returncode == 0, process.stdout + process.stderr

@@ -1,6 +1,7 @@
 """The tools that the server adds to a page: what ``server-tools.html.j2`` shows."""
 
 import json
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -332,10 +333,12 @@ def polled_parties(situation: Situation) -> list[str]:
     parties, polity = known_parties(situation), reference_polity(situation)
     day = situation.requested_day or situation.day
     average = average_on(polity.id, day, situation.state.election_day)
-    seated = {party: situation.lower_seats_of(party) for party in situation.seats}
-    system = electoral_system_of(situation)
-    seats = system.merge_polled_together(seated) if system else seated
-    by_size = sorted(filter(seats.get, seats), key=lambda party: -seats[party])
+    system, seats = electoral_system_of(situation), Counter[str]()
+    sisters = system.polled_together if system else {}
+    for party in situation.seats:
+        joint = next((key for key in sisters if party in sisters[key]), party)
+        seats[joint] += situation.lower_seats_of(party)
+    by_size = [party for party, number in seats.most_common() if number]
     polled = [*average.shares] if average else []
     others = [
         key for key in by_size if key not in list_members(*polled) and not parties[key].independents
