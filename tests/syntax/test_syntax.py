@@ -109,7 +109,7 @@ WORDINGS = [
     (
         GERMANY,
         "The AfD files a no-confidence motion",
-        "The constructive motion of no confidence is announced.",
+        "The constructive motion of no confidence is tabled by the AfD.",
     ),
     (
         GERMANY,

@@ -613,17 +613,19 @@ def match_government_qualifier(sentence: TokenizedSentence, position: int) -> It
     """Match the words that say whose government is meant, such as "Dutch" or "SPD-led"."""
     situation = sentence.situation
     cabinet_parties = {*situation.parties_of(situation.cabinet.parties)}
+    heads = [situation.government.head]
     if situation.awaits_government:  # the one that is being formed may be meant too
         cabinet_parties.update(situation.parties_of(situation.incoming.parties))
-        named = [person for _, person in sentence.match_slot("person", 0)]
-        for person in (situation.formateur, *situation.nominees_in_question(), *named):
-            if known := situation.period.people.get(person or ""):
-                cabinet_parties.add(known.party or "")
+        heads += [person for _, person in sentence.match_slot("person", 0)]
+        heads += [situation.formateur, *situation.nominees_in_question()]
+    for person in heads:
+        if known := situation.period.people.get(person or ""):
+            cabinet_parties.add(known.party or "")
     matches = sentence.match("{:country} | {:head} [led] | {of:actors} [led]", position)
     return [
         (end, None)
         for end, slots in matches
-        if not cabinet_parties or {*situation.parties_of(slots.get("of", ()))} <= cabinet_parties
+        if {*situation.parties_of(slots.get("of", ()))} <= cabinet_parties
     ]
 
 

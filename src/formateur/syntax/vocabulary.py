@@ -59,7 +59,7 @@ GUARD_WORDS = word_set("""
     tell see saw seek hope make help possible potential likely unlikely alleged fake mock rival
     shadow regional local state provincial city municipal student youth upper some several many few
     one rebel dissident breakaway faction than that which about into out deputy vice previous last
-    half most part moderate hardline more other remaining
+    half most part moderate hardline more other remaining hypothetical conditional symbolic supposed
     form found join talk negotiation oust replace remove block
 """)
 # The status of a government whose head has one of these words in their title.
