@@ -81,7 +81,7 @@ wine: .venv/ready-dev dist  ## run the commands and the server as on Windows, un
 
 browser: .venv/ready-dev  ## test a page of each kind in Chromium (after make site, SITE=site: all)
 	@PYTHONPATH=tests $(BIN)/python tools/checks/sample_site.py $(SAMPLE_SITE)
-	@FORMATEUR_SITE=$(SITE) $(BIN)/python -m pytest -m browser tests/browser
+	@FORMATEUR_SITE=$(SITE) $(BIN)/python -m pytest -m "browser and not slow" tests/browser
 
 slow: cache  ## run the whole sweep and the slow tests; it resumes where it was interrupted
 	@$(SWEEP) --all

@@ -136,6 +136,7 @@ def test_a_double_click_saves_once_and_the_next_entry_is_at_hand(page: Page, hom
     expect(page.locator("#server-saved")).to_contain_text("2 seats")
     expect(page.locator("#server-saved")).to_be_in_viewport()
     assert saved(home).count("entered:") == 1
+    page.wait_for_load_state()  # before its scripts have run, the link leaves a fragment
     page.get_by_role("link", name="Enter the next event").click()
     expect(page.get_by_label("What happened, in one sentence")).to_be_in_viewport()
     expect(page.locator("#server-edit")).to_be_focused()
