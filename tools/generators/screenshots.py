@@ -192,7 +192,7 @@ def local_services() -> Iterator[None]:
 
 def take_all(browser: Browser, folder: Path) -> None:
     """Write every picture into a folder."""
-    viewport = {"width": WIDTH, "height": 900}
+    viewport = {"width": WIDTH, "height": 1100}  # so that the verdict does not cover the chart
     with (
         tempfile.TemporaryDirectory() as home,
         local_services(),
