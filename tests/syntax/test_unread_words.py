@@ -178,6 +178,32 @@ def test_the_error_names_the_unread_words_and_a_way_on(sentence: str, unread: st
         parse_free_text(sentence, situation_on(*GERMANY[:2]))
 
 
+TIMES = [
+    "after Easter", "before Easter", "following the budget vote", "ahead of the election",
+    "during the recess", "after a vote of its members", "a week before the summit",
+    "upon the budget's passage", "after the planned referendum",
+]  # fmt: skip
+
+
+@pytest.mark.parametrize("tense", ["will", "decides to", "votes to", "says it will"])
+@pytest.mark.parametrize(
+    ("country", "party", "deed"),
+    [
+        ("Poland", "PSL", "leave the coalition"),
+        ("Italy", "Lega", "pull out of the government"),
+        ("Germany", "The AfD", "join the cabinet"),
+    ],
+)
+@pytest.mark.usefixtures("_no_advice")
+def test_a_deed_for_a_later_time_is_not_done_today(
+    country: str, party: str, deed: str, tense: str
+) -> None:
+    situation, sentence = situation_on(country, "2026-11-13"), f"{party} {tense} {deed}"
+    assert meaning(parse_free_text, f"{sentence} after a row over taxes", situation)
+    read = [time for time in TIMES if meaning(parse_free_text, f"{sentence} {time}", situation)]
+    assert read == []
+
+
 def test_a_wing_is_not_its_party() -> None:
     with pytest.raises(fm.SentenceError):
         parse_free_text("Left-wing SPD MPs will not vote for Merz", situation_on(*GERMANY[:2]))

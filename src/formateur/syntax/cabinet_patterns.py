@@ -326,12 +326,18 @@ def interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpret
     occupied = [office for office in matching if office and not situation.is_vacant(office)]
     if not occupied:
         raise ModelError(_describe_missing_holder(sentence, slots))
+    yield from _resignations_from(occupied, situation)
+
+
+def _resignations_from(offices: list[str], situation: Situation) -> Interpretations:
+    """Yield the event by which the holder of each of some ``offices`` resigns."""
+    holders = situation.state.holders
     waiting = [track.step for track in situation.state.tracks]
     deciding_steps = [
         step for step in waiting if "resigns" in situation.procedure.steps[step].choices
     ]
-    for office in occupied:
-        if office == leading_office and deciding_steps:
+    for office in offices:
+        if office == situation.procedure.leading_office and deciding_steps:
             yield {"act": {"step": deciding_steps[0], "choice": "resigns"}}
         elif (holders.get(office) or "") in situation.period.people:
             yield {"resigns": {"who": holders[office], "offices": {office: "vacant"}}}

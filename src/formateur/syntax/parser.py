@@ -57,7 +57,7 @@ from formateur.syntax.normalization import (
     strip_asides,
 )
 from formateur.syntax.unread_figures import dropped_dates, dropped_figures
-from formateur.syntax.unread_words import CONTRARY, may_go_unread
+from formateur.syntax.unread_words import CONTRARY, is_postponed, may_go_unread
 from formateur.syntax.vocabulary import (
     DRAFT_WORDS,
     FILLERS,
@@ -233,6 +233,9 @@ def parse_free_text(text: str, situation: Situation) -> ParsedSentence:
         if parsed is None:
             continue
         if ending and not may_go_unread(form, ending, is_promise=_is_promise(parsed)):
+            continue
+        typed = text.partition(ending)[0] if ending else text  # the form may have lost its tense
+        if any("cabinet" in event for event in parsed.events) and is_postponed(typed, ending):
             continue
         unread = ending.strip(" ,;:.")
         dates = dropped_dates(text, form, unread, situation.requested_day or situation.day)

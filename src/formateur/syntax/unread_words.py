@@ -83,11 +83,13 @@ INCOMPLETE_CLAUSE = (
     r"\b(?:comes?|came|deal|support|backing|(?:leaves?|left|quits?) (?:the )?parliament)\| "
     r"(?!after|amid)"
 )
-# "Will leave after a row" gives the cause of an exit, but "will leave after Easter" puts it off.
-TIME_TO_COME = (
-    r"\|,? after (?:the |a )?next\b|"
-    r"\bwill (?:leave|quit|exit|pull|walk|withdraw|end|(?:re)?join|enter|return|replace)\b.*"
-    r"\|,? after (?!an? |\w+ing\b|.*\b[a-z]+ed\b)"
+NEXT_TIME = r"\|,? (?:after|following) (?:the |a )?next\b"
+# See `is_postponed`.
+NOT_YET_DONE = r"\b(?:will|(?:agree|decide|announce|vote)\w* to)\b"
+TIME_PHRASE = r",? (?:\w+ ){0,4}?(?:after|following|before|ahead of|during|upon|earlier)\b"
+PAST_CAUSE = (
+    r",? (?:after|following) (?:[a-z]+ing (?:an?|the|its|to)\b|.*\b[a-z]+ed (?:an?|the|its|to)\b|"
+    r"(?:[\w-]+ ){0,4}(?:row|dispute|clash|quarrel|scandal|defeat|disagreement)s?\b)"
 )
 
 
@@ -118,5 +120,18 @@ def may_go_unread(kept: str, dropped: str, *, is_promise: bool = False) -> bool:
     )
     if not is_listed or re.search(LIMIT, dropped):
         return False
-    misleading_cut = f"{OPINION_ON_ISSUE}|{INCOMPLETE_CLAUSE}|{TIME_TO_COME}"
+    misleading_cut = f"{OPINION_ON_ISSUE}|{INCOMPLETE_CLAUSE}|{NEXT_TIME}"
     return not re.search(misleading_cut, f"{kept}|{dropped}")
+
+
+def is_postponed(kept: str, dropped: str) -> bool:
+    """Return whether the words ``dropped`` may set a later time for a deed that is only announced.
+
+    Examples
+    --------
+    >>> [is_postponed("The SPD will leave", end) for end in (" after Easter", " after a row")]
+    [True, False]
+    """
+    if not re.search(NOT_YET_DONE, kept) or re.match(PAST_CAUSE, dropped):
+        return False
+    return bool(re.match(TIME_PHRASE, dropped))
