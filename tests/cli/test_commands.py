@@ -1,15 +1,13 @@
-"""The set of commands: one help screen, the successors of removed names, and options that clash."""
+"""The set of commands: one help screen, and options that clash."""
 
 import json
 import os
-import shlex
 import subprocess
 import sys
 
 import pytest
 
 from formateur.cli import run
-from formateur.cli.commands import REMOVED_COMMANDS
 
 Capture = pytest.CaptureFixture[str]
 COMMANDS = "brief why coalitions forecast timeline list serve page mcp add new check update read export reform"
@@ -27,31 +25,9 @@ def test_help_lists_every_command_on_one_screen(
     assert max(map(len, lines)) <= 80
 
 
-@pytest.mark.parametrize("name", REMOVED_COMMANDS)
-@pytest.mark.parametrize("form", ["{} Iraq --date 2022-02-06", "help {}"])
-def test_a_removed_command_gets_one_line(name: str, form: str, capsys: Capture) -> None:
-    assert run(form.format(name).split()) == 2
-    output = capsys.readouterr()
-    assert (output.out, output.err.count("\n")) == ("", 1)
-    assert output.err.startswith(f"'formateur {name}' ")
-
-
-@pytest.mark.parametrize("name", REMOVED_COMMANDS)
-def test_every_successor_exists(name: str, capsys: Capture) -> None:
-    for successor in REMOVED_COMMANDS[name].split("'")[1::2]:
-        _, command, *options = shlex.split(successor)
-        assert run([command, "--help"]) == 0
-        help_text = capsys.readouterr().out
-        assert all(option in help_text for option in options)
-
-
 @pytest.mark.parametrize(
     ("command", "message"),
     [
-        ("page --all --engine", "--engine is gone, with no successor"),
-        ("brief Iraq --until=2022-05-01", "--until is gone with 'formateur chances'"),
-        ("read report.txt --model any", "read --model is gone; an assistant can propose events"),
-        ("read report.txt --overlay=mine.yaml", "read --overlay is gone"),
         ("read newarab-2022-02-07", "audits are gone; name the file of the report itself"),
         ("page Iraq --all", "a place does not go with --all"),
         ("page Iraq --url https://example.org", "--url goes with --all"),

@@ -26,7 +26,7 @@ PLATFORMS = (
 def check_wheels(platform: str, python: str) -> None:
     """Exit unless every dependency has a wheel for a ``platform`` and a ``python``."""
     target = "--python-platform", platform, "--python-version", python.removeprefix("python")
-    options = "--only-binary", ":all:", "--extra", "update", "--python", sys.executable
+    options = "--only-binary", ":all:", "--python", sys.executable
     run([*UV, "pip", "compile", "pyproject.toml", *options, *target], ROOT)
 
 

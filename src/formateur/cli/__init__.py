@@ -55,7 +55,7 @@ def run(argv: Sequence[str]) -> int:
     0
     """
     _replace_closed_streams()
-    from formateur.cli.commands import create_app, removal_notice
+    from formateur.cli.commands import create_app
     from formateur.errors import (
         FormateurError,
         NoFormationError,
@@ -68,7 +68,7 @@ def run(argv: Sequence[str]) -> int:
     debug = "--debug" in argv
     argv = [argument for argument in argv if argument != "--debug"]
     argv = [*argv[1:], "--help"] if argv[:1] == ["help"] else argv
-    if message := removal_notice(argv) or _empty_value_message(argv):
+    if message := _empty_value_message(argv):
         print(message, file=sys.stderr)  # noqa: T201 - this is the command line
         return EXIT_USAGE
     if argv and not argv[0].startswith("-"):

@@ -1,7 +1,7 @@
-"""The Typer application: the table of commands, their help, and what replaced the removed ones."""
+"""The Typer application: the table of commands, and their help."""
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from inspect import getdoc
 from typing import Annotated, Any
 
@@ -46,51 +46,9 @@ COMMANDS: Mapping[str, Mapping[str, Callable[..., object]]] = {
     "Research": {"reform": research.reform},
 }
 EPILOGS = {"list": listing.EXAMPLES}
-REMOVED_COMMANDS = {
-    "attendance": "is gone, with no successor; in Python, votegames still computes it",
-    "cases": "is now 'formateur list'",
-    "chances": "is now 'formateur forecast'",
-    "changed": "is now 'formateur timeline --since DATE'",
-    "compare": "is gone; 'formateur list --table' compares countries, "
-    "and a page still sets two scenarios side by side",
-    "grid": "is now an example notebook: notebooks/rule-grid.ipynb",
-    "more": "is gone; 'formateur --help' lists every command",
-    "open": "is now 'formateur serve'",
-    "phrases": "is now 'formateur list --sentences'",
-    "power": "is now 'formateur coalitions --power'",
-    "replay": "is now 'formateur check --replay'",
-    "seats": "is gone, with no successor; in Python, votegames.allocate still computes it",
-    "site": "is now 'formateur page --all'",
-}
-REMOVED_OPTIONS = {
-    "--engine": "is gone, with no successor; 'formateur serve' answers typed scenarios",
-    "--until": "is gone with 'formateur chances'; 'formateur forecast' dates the end of talks",
-}
-MODEL_OPTIONS = ("--model", "--address", "--overlay", "--source")  # which read no longer has
 DATE_OPTIONS = ("--date", "--since")
 DATE_IN_WORDS = re.compile(r"\d{1,2}\.? [^\W\d]{3,}(,? \d{4})?|[^\W\d]{3,} \d{1,2},? \d{4}")
 PYTHON_TYPE = re.compile(r" <[^|]*>$")
-
-
-def removal_notice(argv: Sequence[str]) -> str | None:
-    """Return a line that names the successor of a removed command or option; None if none is used.
-
-    Examples
-    --------
-    >>> removal_notice(["open", "Iraq"])
-    "'formateur open' is now 'formateur serve'"
-    """
-    if argv and (command := argv[0].lower()) in REMOVED_COMMANDS:
-        return f"'formateur {command}' {REMOVED_COMMANDS[command]}"
-    for argument in argv:
-        if (option := argument.partition("=")[0]) in REMOVED_OPTIONS:
-            return f"{option} {REMOVED_OPTIONS[option]}"
-        if argv[0].lower() == "read" and option in MODEL_OPTIONS:
-            return (
-                f"read {option} is gone; an assistant can propose events through "
-                "'formateur mcp --allow-write', or add one yourself with 'formateur add'"
-            )
-    return None
 
 
 class CommandGroup(TyperGroup):
