@@ -23,4 +23,4 @@ body:
     attributes:
       label: Would you like to write it down yourself?
       options:
-        - label: Yes. "Add a country or region" in the manual shows how.
+        - label: Yes. "Add a country or a formation" in the manual shows how.

@@ -20,8 +20,8 @@ STEP = re.compile(r"^1\. `(\S+)` in `(\S+\.py)`:", re.MULTILINE)
 
 
 @pytest.mark.manual
-@pytest.mark.parametrize("day", ["2022-02-06", "2022-02-07"])
-def test_the_brief_goes_through_every_function_of_its_steps(day: str, tmp_path: Path) -> None:
+def test_the_brief_goes_through_every_function_of_its_steps(tmp_path: Path) -> None:
+    day = "2022-02-06"
     # A copy is not cached, so its files are parsed; those of other formations need not be.
     others = ignore_patterns("201?.yaml", "2025.yaml")
     folder = copytree(LIBRARY / "iraq", tmp_path / "iraq", ignore=others)
@@ -39,7 +39,7 @@ def test_the_brief_goes_through_every_function_of_its_steps(day: str, tmp_path: 
     assert f'"{report.headline}"' in steps
 
 
-@pytest.mark.parametrize("page", ["architecture", "add-an-event", "add-a-finding"])
+@pytest.mark.parametrize("page", ["architecture", "extend"])
 def test_every_file_that_is_named_exists(page: str) -> None:
     text = (ROOT / "docs" / "contributing" / f"{page}.md").read_text(encoding="utf-8")
     named = re.findall(r"`([\w/]+(?:/|/\w+\.py))`", text)

@@ -29,8 +29,8 @@ def commands_in(block: str) -> list[list[str]]:
 
 
 def offered_events(heading: str) -> list[str]:
-    """Return the sentences and keyed events in a table of the how-to on formations."""
-    page = (ROOT / "docs/how-to/write-a-formation.md").read_text(encoding="utf-8")
+    """Return the sentences and keyed events in a table of the coding rules."""
+    page = (ROOT / "docs/contributing/coding-rules.md").read_text(encoding="utf-8")
     table = page.split(f"| {heading} | write |\n")[1].partition("\n\n")[0]
     return re.findall(r'`([a-z_]+: [^`]+|"?[A-Z\d][^`]+\."?)`', table)
 
@@ -68,7 +68,7 @@ def test_the_examples_of_a_page_run_and_print_what_it_quotes(
     [("germany-2025", "2025-05-04", event) for event in offered_events("the source says")]
     + [("iraq-2021", "2022-02-08", event) for event in offered_events("what is new")],
 )
-def test_each_event_that_the_how_to_offers_is_valid(
+def test_each_event_that_the_coding_rules_offer_is_valid(
     formation: str, day: str, event: str, tmp_path: Path
 ) -> None:
     entry = f"date: {day}\n    {event}" if event[0].islower() else f"{day}: {event}"

@@ -1,4 +1,4 @@
-"""What `docs/explanation/first-report.md` says of the record."""
+"""The facts of Iraq on 7 February 2022, the day of the README's first answer."""
 
 from datetime import date
 

@@ -77,7 +77,7 @@ def allowed_acts(bench: Bench, paper: Paper, people: dict[str, str], *, quorum: 
         for commitment in bench.commitments
         if "backs" in commitment
     )
-    # Without rivals, a party's loyalty outlasts its refusal: it still comes (docs/explanation/model.md).
+    # Without rivals, a party's loyalty outlasts its refusal: it still comes.
     is_loyal = bench.party != "free" and [people[person] for person in paper] == [bench.party]
     attends = any("attends" in commitment for commitment in bench.commitments)
     comes = attends or (quorum and (backs or is_loyal))

@@ -10,7 +10,7 @@ import formateur as fm
 from formateur.errors import RecordError
 from formateur.storage.polity_checks import polity_problems
 
-PAGE = Path(__file__).parents[2] / "docs" / "contributing" / "add-a-wait.md"
+PAGE = Path(__file__).parents[2] / "docs" / "contributing" / "add-a-polity.md"
 FILES = dict(re.findall(r"(?s)file: arcadia/(\S+) -->\n```yaml\n(.*?)```", PAGE.read_text("utf-8")))
 LAST_SOURCES = "sources:\n  gazette"
 

@@ -1,6 +1,15 @@
 """The features of every possible cabinet, and of each party's claim to lead it.
 
-The manual's page on the forecast defines them, and says how they were chosen.
+The names are those of the rows of ``library/forecast/weights.csv``. The less obvious ones:
+
+- ``excess``, ``shortfall``: its distance from half of the seats, in tenths of the chamber.
+- ``minority_habit``, ``surplus_habit``: how usual such cabinets are in the country (`_habit`).
+- ``range``: half the distance between its most left-wing and most right-wing party.
+- ``pariah``: it has one of the `pariahs`, unless that party has a majority alone.
+- ``gains``: the change in its parties' seats at the election, in tenths of the chamber.
+- ``…_between_elections``: the same for a change of cabinet without an election. A *rump* is a part
+  of the last cabinet.
+
 Each is an array that broadcasts to (draws, cabinets); a leader's to (draws, cabinets, contenders).
 """
 

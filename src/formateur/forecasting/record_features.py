@@ -2,6 +2,15 @@
 
 Commitments are read through their clauses, as in `analysis.grounding`, but for all cabinets at
 once. A person stands for their party. What hangs on another office or a single vote is left out.
+
+- ``breaks_…``: how many of its parties would break a commitment of that firmness by sitting in it.
+  ``breaks_cordon`` is any such breach in a cabinet with a pariah.
+- ``outvoted``: commitments deny it the votes of more than half of the chamber.
+- ``backers``, ``backers_inside``: the seats of other parties that back the leader, in quarters of
+  the chamber; and how many of those parties are in it.
+- ``rival_gives_way``: a party that others back for the leadership would serve under another.
+- ``walked_out``: it has a party that left the government within the last year, and one that stayed.
+- ``voted_out``: it is the cabinet that parliament has just brought down.
 """
 
 from collections.abc import Iterable, Iterator

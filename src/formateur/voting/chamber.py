@@ -98,7 +98,7 @@ class RecordedTally:
 
     Each cell has a lower and an upper bound, and the cells add up to the seated members. A weighted
     sum is therefore minimised greedily, by assigning the members who are unaccounted for to the
-    cells of lowest weight first (docs/explanation/majorities-and-quorums.md).
+    cells of lowest weight first.
 
     Attributes
     ----------

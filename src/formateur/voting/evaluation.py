@@ -2,8 +2,7 @@
 
 Incomplete figures give each count a lower and an upper bound. A threshold is true if both bounds
 meet it, false if neither does, and unknown otherwise. A verdict of true or false is always right.
-In rare cases the verdict is unknown although considering several thresholds jointly would decide it
-(docs/explanation/majorities-and-quorums.md).
+In rare cases the verdict is unknown although several thresholds taken together would decide it.
 
 In a chamber of 100, a motion needs more than half of the votes cast. A report says only that 45
 voted for it, so anything from 0 to 55 voted against, and the outcome is open. If it adds that 80

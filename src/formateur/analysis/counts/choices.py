@@ -2,8 +2,12 @@
 
 Once a reader has made a `Choice` for every member, nothing is left to search. The winning
 conditions and the breach of each commitment are then formulas whose only atoms are linear
-inequalities in the numbers of members with each choice. See "The coalition builder" in
-``docs/explanation/model.md``.
+inequalities in the numbers of members with each choice. What the choices do not settle, such as
+another office, is open, so the formulas have three truth values.
+
+The integer program looks for some outcome, while a reader's choices stand. So here a promise that
+is not honoured is broken, a vote against breaks only a boycott, and to rely on others is to need
+their votes or to have them in the cabinet.
 
 Take two units of 60 and 41 members, and a rule of more votes for than against. It becomes "for -
 against >= 1" over both. If the 41 vote against, 18 of the 60 may abstain, but not 19:

@@ -1,7 +1,7 @@
 """The kinds of event: of votes, offices, the cabinet, seats, parties, commitments and courts.
 
 Each class defines its keys, validation, effect and sentence; ``event.py`` finds it by its key. A
-new module must be imported here. See docs/contributing/add-an-event.md for what else a kind needs.
+new module must be imported here. See docs/contributing/extend.md for what else a kind needs.
 """
 
 # In the order in which a message lists the kinds.

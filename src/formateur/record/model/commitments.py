@@ -2,7 +2,7 @@
 
 Each kind is one class, directly under ``Commitment``, with its key in a file, its clauses and its
 sentence templates. Validation, parsing and analysis follow from these. Only the interaction of two
-commitments is defined elsewhere; docs/contributing/add-a-commitment.md says where.
+commitments is defined elsewhere; docs/contributing/extend.md says where.
 """
 
 from collections.abc import Iterator, Mapping
