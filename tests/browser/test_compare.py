@@ -170,12 +170,14 @@ def test_a_dozen_named_columns_come_first_and_a_phone_shows_the_sorted_one(page:
     expect(head).to_be_in_viewport(ratio=0.99)
 
 
-def test_an_old_address_without_a_table_is_of_the_countries(page: Page) -> None:
-    visit(page, "compare.html#region=EU&where=type=minority")
-    expect(page.locator("#count")).to_contain_text("of 27 polities")
+def test_an_address_without_a_table_is_of_the_opening_one(page: Page) -> None:
+    visit(page, "compare.html#region=EU&where=hung=yes")
+    expect(page.locator("#count")).to_contain_text("elections")
 
 
-@pytest.mark.parametrize("view", ["where=far_right=yes", "table=cabinets&sort=populist"])
+@pytest.mark.parametrize(
+    "view", ["table=countries&where=far_right=yes", "table=cabinets&sort=populist"]
+)
 def test_a_site_says_why_it_lacks_the_classes_and_shows_no_empty_list(
     page: Page, view: str
 ) -> None:
@@ -207,8 +209,8 @@ def test_the_address_keeps_what_the_controls_have_set(page: Page) -> None:
     ("view", "nearest"),
     [
         ("table=cabinet", "cabinets"),
-        ("sort=margn", "margin"),
-        ("where=type=minorty", "minority"),
+        ("table=countries&sort=margn", "margin"),
+        ("table=countries&where=type=minorty", "minority"),
         ("region=Eurpe", "Europe"),
     ],
 )

@@ -310,7 +310,7 @@ def test_a_forecast_is_embedded_with_its_source_line(page: Page) -> None:
 
 
 def test_a_table_has_nothing_later_than_its_day(page: Page) -> None:
-    visit(page, "formations.html#2022-02-06/days/iraq 202")
+    visit(page, "formations.html#date=2022-02-06&q=iraq 202")
     assert [(row["label"], row["value"]) for row in rows(page, "formations")] == [
         ("Iraq 2021", "119")
     ]

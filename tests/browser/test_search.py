@@ -1,4 +1,4 @@
-"""The header's search, old addresses and the general pages, in a real browser."""
+"""The header's search, redirects and the general pages, in a real browser."""
 
 import json
 import os
@@ -269,17 +269,17 @@ def test_the_header_is_compact_on_a_phone(page: Page) -> None:
     expect(page.get_by_role("link", name="All countries")).to_have_count(0)
 
 
-def test_without_script_there_is_a_list_and_old_addresses_lead_on(browser: Browser) -> None:
-    redirect = dict(Redirects().files())["parliament.html"]
+def test_without_script_there_is_a_list_and_a_redirect_leads_on(browser: Browser) -> None:
+    redirect = dict(Redirects().files())["denmark-1975.html"]
     with browser.new_context(java_script_enabled=False) as context:
         context.route("**/*", serve)
         context.route(
-            "**/parliament.html",
+            "**/denmark-1975.html",
             lambda route: route.fulfill(body=redirect, content_type="text/html"),
         )
         page = context.new_page()
-        page.goto(f"{HOST}parliament.html", wait_until="commit")
-        page.wait_for_url("**/method.html#own-parliament")
+        page.goto(f"{HOST}denmark-1975.html", wait_until="commit")
+        page.wait_for_url("**/denmark.html#governments-1975")
         expect(page.locator("#search-field")).to_be_hidden()
         page.locator("header noscript a").click()
         expect(page.get_by_role("link", name="Poland")).to_be_visible()

@@ -92,12 +92,6 @@ def test_analysis_comes_first_and_a_link_opens_what_is_behind_the_button(
         expect(page.get_by_label("Where you read it")).to_be_visible()
 
 
-def test_an_old_link_to_a_day_leads_to_that_day(browser: Browser, site: str) -> None:
-    with browser.new_page() as page:
-        page.goto(f"{site}germany.html#1975-06-01", timeout=TIMEOUT_MS)
-        expect(page.locator("h1")).to_contain_text("Schmidt", timeout=TIMEOUT_MS)
-
-
 def test_a_change_of_the_file_does_not_cancel_a_link(browser: Browser, site: str) -> None:
     held: list[Route] = []
 

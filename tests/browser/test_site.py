@@ -134,7 +134,7 @@ def test_a_formateur_reaches_61_both_ways_and_a_link_carries_what_was_given_up(
     [
         # Spain's second ballot asks only for more votes for than against (art. 99(3)).
         ("spain", "2023-08-22", "junts:abstains", "172 for Feijóo: .* enough at a later", None),
-        ("spain", "2023-08-22", "pnv:against:1", "173 for Feijóo: 3 short", None),
+        ("spain", "2023-08-22", "pnv:4-against:1-for", "173 for Feijóo: 3 short", None),
         # The Yellows have refused a cabinet with the Whites, and it is open whether they join.
         (
             *VETOED_PIVOT,
@@ -285,7 +285,7 @@ def test_each_view_is_one_tap_away_and_has_an_address(page: Page) -> None:
     expect(page.locator("#seats .hemicycle")).to_be_in_viewport()
 
 
-def test_an_old_link_to_a_part_of_the_page_opens_its_view(page: Page) -> None:
+def test_a_link_to_a_part_of_the_page_opens_its_view(page: Page) -> None:
     for part in ("routes", "forecast-votes", "thresholds", "governments", "s2"):
         visit(page, f"germany.html#{part}")
         expect(page.locator(f"#{part}")).to_be_in_viewport()
@@ -363,7 +363,8 @@ def test_a_link_that_no_longer_fits_says_what_changed(page: Page) -> None:
         ("set=fdp:cabinet,spd:against", 208, "“fdp” is not a group"),
         ("set=spd:abstains", 328, "“abstains” is not a choice"),
         ("set=spd:cabinet", 328, "SPD is now so on the record"),
-        ("set=spd:against:121", 328, "SPD does not fit its 120 seats"),
+        ("set=spd:121-against", 328, "SPD does not fit its 120 seats"),
+        ("set=spd:against:3", 328, "“against:3” is not a choice"),
         ("set=spd:against&drop=gone", 208, "pledge that it gave up is no longer on record"),
     ):
         visit(page, f"germany.html#{fragment}")
@@ -371,15 +372,13 @@ def test_a_link_that_no_longer_fits_says_what_changed(page: Page) -> None:
         expect(page.locator("#seats .big")).to_have_text(str(total))
 
 
-def test_old_addresses_lead_to_their_successors(page: Page) -> None:
-    page.goto(f"{SITE.as_uri()}/iraq-2021.html#2022-02-06", wait_until="commit")
-    page.wait_for_url(f"**/{IRAQ}")
-    expect_headline(page, "iraq", "2022-02-06")
-    scenario = "germany.html#2025-11-13/if/The+SPD+leaves+the+cabinet%2E"
-    page.goto(f"{SITE.as_uri()}/{scenario}", wait_until="commit")
-    page.wait_for_url(re.compile(r"\?if="))
+def test_a_static_page_says_that_it_cannot_show_a_scenario(page: Page) -> None:
+    visit(page, "germany.html?if=The+SPD+leaves+the+cabinet%2E")
     notice = "not the scenario in its address: “The SPD leaves the cabinet.”.*formateur serve"
     expect(page.locator("#notice")).to_have_text(re.compile(notice))
+
+
+def test_the_id_of_a_range_opens_the_government_of_its_year(page: Page) -> None:
     page.goto(f"{SITE.as_uri()}/denmark-1975.html", wait_until="commit")
     expect(page.locator("tr:focus")).to_contain_text("1975")
     expect(page.locator("tr:focus")).to_be_in_viewport()

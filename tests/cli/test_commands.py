@@ -28,7 +28,6 @@ def test_help_lists_every_command_on_one_screen(
 @pytest.mark.parametrize(
     ("command", "message"),
     [
-        ("read newarab-2022-02-07", "audits are gone; name the file of the report itself"),
         ("page Iraq --all", "a place does not go with --all"),
         ("page Iraq --url https://example.org", "--url goes with --all"),
         ("check mine.yaml --workers 2", "--workers goes with --replay"),

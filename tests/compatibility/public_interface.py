@@ -1,7 +1,6 @@
 """What `docs/reference/stability.md` promises, as names by subject.
 
-Run as a script under a release, it prints that release's file for this folder. So it may use only
-what every release since 1.0 has.
+Run as a script, it prints the snapshot of this checkout's interface.
 """
 
 import asyncio
@@ -12,10 +11,8 @@ import re
 import shlex
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from contextlib import redirect_stdout, suppress
+from contextlib import redirect_stdout
 from datetime import date
-from importlib import import_module
-from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
@@ -45,9 +42,9 @@ QUESTIONS = (
     "list --coverage",
     "list --sentences",
     "check --replay germany-2025",
+    "forecast Germany 2025-02-24 --distribution",
+    "list Germany --table leaders",
 )
-QUESTIONS_SINCE_2 = ("forecast Germany 2025-02-24 --distribution", "list Germany --table leaders")
-IS_VERSION_2 = not fm.__version__.startswith("1.")
 
 
 def commands() -> Names:
@@ -112,7 +109,7 @@ def _fields(path: str, schema: Any, definitions: dict[str, Any]) -> Names:
 
 
 def report_columns() -> Names:
-    for question in QUESTIONS + QUESTIONS_SINCE_2 * IS_VERSION_2:
+    for question in QUESTIONS:
         with redirect_stdout(io.StringIO()) as output:
             assert run([*shlex.split(question), "--format", "json"]) == 0, question
         for section in json.loads(output.getvalue())["sections"]:
@@ -141,8 +138,6 @@ def mcp_tools() -> Names:
 
 def http_api() -> Names:
     """Yield the parameters of each address; its replies are reports and tables."""
-    if not IS_VERSION_2:
-        return
     from formateur.web.server.app import application
     from formateur.web.server.user_files import UserFiles
 
@@ -162,20 +157,15 @@ def ids() -> Names:
 def addresses() -> Names:
     from formateur.web.addresses import day_page, place_of, published_days
     from formateur.web.redirects import redirects
+    from formateur.web.site.pages import pages as site_pages
+    from formateur.web.views.follow_page import further_news_days
 
-    package = "formateur.web.site" if find_spec("formateur.web.site") else "formateur.web"
-    pages = [*import_module(f"{package}.pages").pages(date(2030, 1, 1)), *redirects()]
+    pages = [*site_pages(date(2030, 1, 1)), *redirects()]
     for name in fm.library_formations():
         formation = fm.load(re.sub(r"-\d.*", "", name)).formation(name)
         pages += [day_page(place_of(formation), day) for day in published_days(formation)]
-    with suppress(ImportError):  # after 2.2, the page of a day with news replaces its redirect
-        from formateur.record.catalog.library import library_polities
-        from formateur.web.redirects import RENAMED_RANGES
-        from formateur.web.views.follow_page import further_news_days
-
-        for polity in map(fm.load, library_polities()):
-            news = {day_page(polity.id, day) for day in further_news_days(polity)}
-            pages += news & {*RENAMED_RANGES, *(days.id for days in polity.ranges)}
+    for polity in map(fm.load, fm.library_polities()):
+        pages += [day_page(polity.id, day) for day in further_news_days(polity)]
     for page in pages:
         place, _, rest = page.partition("-")
         yield place, [rest]
@@ -203,7 +193,7 @@ def merged(names: Names) -> dict[str, set[str]]:
 
 
 if __name__ == "__main__":
-    print(f"# The interface of version {fm.__version__}, by public_interface.py. Never edit it.")  # noqa: T201
+    print(f"# The interface of version {fm.__version__}, by public_interface.py.")  # noqa: T201
     for part in PARTS:
         listed = {subject: sorted(names) for subject, names in merged(part()).items()}
         print(yaml.safe_dump({part.__name__: listed}, default_flow_style=None, width=160))  # noqa: T201

@@ -1,5 +1,6 @@
-"""Whatever 2.0 to 2.2 offered is still there, and so is version 1 but for what `stability.md` lists.
+"""Every command, name, field, column, id and address in the snapshot of 2.2 is still there.
 
+An entry leaves the snapshot only in a major version, and with its upgrade step in the changelog.
 If a corrected date takes away the page of a day, add that day to `web.addresses.RELEASED_DAYS`.
 """
 
@@ -10,26 +11,16 @@ import pytest
 import yaml
 from public_interface import PARTS, Names, merged
 
-
-def listed(file: str, part: Callable[[], Names]) -> dict[str, list[str]]:
-    text = Path(__file__).with_name(file).read_text("utf-8")
-    return (yaml.load(text, yaml.CSafeLoader) or {}).get(part.__name__, {})
+SNAPSHOT = Path(__file__).with_name("interface-2.2.yaml")
 
 
 @pytest.mark.parametrize("part", PARTS)
 @pytest.mark.costly
-def test_only_what_was_announced_is_gone(part: Callable[[], Names]) -> None:
-    first, second = listed("interface-1.0.yaml", part), listed("interface-1.1.yaml", part)
+def test_nothing_in_the_snapshot_is_gone(part: Callable[[], Names]) -> None:
+    promised = yaml.load(SNAPSHOT.read_text("utf-8"), yaml.CSafeLoader)[part.__name__]
     offered, gone = merged(part()), {}
-    for subject, names in merged([*first.items(), *second.items()]).items():
-        if subject not in offered:
-            gone[subject] = "all"
-        elif missing := names - offered[subject]:
+    for subject, names in promised.items():
+        if missing := set(names) - offered.get(subject, set()):
             gone[subject] = sorted(missing)
-    assert gone == listed("removed-in-2.0.yaml", part)
-
-    for version in ("2.0", "2.1", "2.2"):
-        promised = listed(f"interface-{version}.yaml", part)
-        assert promised
-        for subject, names in promised.items():
-            assert set(names) - offered.get(subject, set()) == set(), (version, subject)
+    assert promised
+    assert gone == {}

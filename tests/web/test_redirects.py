@@ -1,4 +1,4 @@
-"""An old address leads to its successor, and every page to method, coverage and corrections."""
+"""The id of a range leads to its year, and every page to method, coverage and corrections."""
 
 import pytest
 from bs4 import BeautifulSoup
@@ -26,7 +26,7 @@ def parse_page(name: str) -> BeautifulSoup:
 
 @pytest.mark.parametrize(
     "name",
-    ["", "follow", "follow-atlantis", "iraq", "iraq-2021", "israel-2019-04", "../iraq-1990"],
+    ["", "follow", "follow-iraq", "iraq", "iraq-2021", "israel-2019-04", "../iraq-1990"],
 )
 def test_a_page_or_an_unknown_name_has_no_successor(name: str) -> None:
     assert redirect_target(name) is None
@@ -46,6 +46,17 @@ def test_no_redirect_takes_the_place_of_a_page() -> None:
     assert names.isdisjoint(redirects())
 
 
+def test_the_id_of_every_range_has_a_page_or_leads_to_its_year() -> None:
+    targets = redirects()
+    for polity in map(load_or_library, library_polities()):
+        with_page = set(library_formations())
+        with_page |= {day_page(polity.id, day) for day in further_news_days(polity)}
+        for days in polity.ranges:
+            if days.id not in with_page:
+                assert targets.pop(days.id) == f"{polity.id}.html#governments-{days.begins.year}"
+    assert targets == {}
+
+
 def test_a_redirect_needs_no_script() -> None:
     files = dict(Redirects().files("https://example.org/"))
     page = BeautifulSoup(files["denmark-1975.html"], "html.parser")
@@ -53,8 +64,6 @@ def test_a_redirect_needs_no_script() -> None:
     assert page.select("meta[http-equiv=refresh]")[0]["content"] == f"0; url={target}"
     assert page.select("link[rel=canonical]")[0]["href"] == "https://example.org/denmark.html"
     assert page.select("a")[0]["href"] == target
-    assert b"method.html#own-parliament" in files["parliament.html"]
-    assert parse_page("method").select("#own-parliament")
 
 
 @pytest.mark.parametrize("name", ["method", "coverage", "since-1945", "law-iraq-2005", "index"])

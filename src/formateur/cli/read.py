@@ -34,15 +34,9 @@ def read(
     output_format: ReportFormat = "text",
 ) -> None:
     """A news report beside the record: its figures, and what it omits."""
-    from formateur.errors import FormateurError
     from formateur.news.article import open_article
     from formateur.news.reading import read_article
 
-    if report == "newarab-2022-02-07" or report.endswith((".yaml", ".yml")):
-        raise FormateurError(
-            "audits are gone; name the file of the report itself. "
-            "The library's audit is now the manual's page 'The first report, checked'"
-        )
     period = load_period([place], date)[0] if place else None
     day = parse_date_option(date)
     reading = read_article(open_article(report), period=period, day=day, today=today())

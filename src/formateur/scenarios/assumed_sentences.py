@@ -73,7 +73,7 @@ def _normalize(text: str, today: date) -> str:
     """Return a text on one line, with a leading date in ISO form; refuse one that was pasted."""
     if REPORT_MARKS.search(text):
         remedy = "write 'route N', or a sentence without the marks in brackets"
-        raise SentenceError(text, f"a line pasted from a report is no longer read; {remedy}")
+        raise SentenceError(text, f"a line pasted from a report cannot be read; {remedy}")
     text = " ".join(text.split()).replace(" would have to ", " would ")
     prefix = DATE_PREFIX.match(text)
     if prefix and (day := parse_day(prefix[1], today)):

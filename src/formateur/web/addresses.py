@@ -113,23 +113,18 @@ def year_address(polity_id: str, year: int) -> str:
 
 
 def redirect_target(name: str) -> str | None:
-    """Return the address that has taken the place of a former page; None for any other name.
+    """Return the address of the year in the id of a range; None for any other name.
 
-    A name that ends in a full date has no successor, because it is the name of a day's page.
+    A name that ends in a full date leads nowhere else, because it is the name of a day's page.
     No record is loaded.
 
     Examples
     --------
-    >>> redirect_target("denmark-1975"), redirect_target("follow-sweden")
-    ('denmark.html#governments-1975', 'sweden.html#history')
+    >>> redirect_target("denmark-1975")
+    'denmark.html#governments-1975'
     >>> [redirect_target(name) for name in ("iraq-2021", "iraq-2022-12-04", "atlantis-1975")]
     [None, None, None]
     """
-    if name == "parliament":
-        return "method.html#own-parliament"
-    if name.startswith(FEED_PREFIX):
-        polity_id = name.removeprefix(FEED_PREFIX)
-        return f"{polity_id}.html#history" if is_library_polity(polity_id) else None
     match = RANGE_NAME.fullmatch(name)
     if match and is_library_polity(match[1]) and name not in library_formations():
         return year_address(match[1], int(match[2]))

@@ -127,7 +127,7 @@ def test_the_sentence_that_fails_is_named_kept_and_corrected(client: Client) -> 
     assert "resigns&if=The+SPD+leaves+the+cabinet.&if=The+Greens" in corrected
     assert without == "germany.html?if=Merz+resigns&if=The+Greens+join+the+cabinet"
     assert client.get(corrected).status_code == 200
-    assert "SDP" in client.get("/germany.json", params={"if": sentences}).json()["error"]
+    assert "SDP" in client.get("/germany.json", params={"if": sentences}).json()["detail"]
 
 
 def test_the_poll_form_offers_polled_parties_that_have_no_seats() -> None:
@@ -253,11 +253,10 @@ def test_no_name_leads_to_a_file_or_to_another_site(client: Client, mine: Path) 
         ("denmark-1975.html", "denmark.html"),
         ("denmark-1976.html", "denmark.html"),
         ("danmark-1976.html", "denmark-1976-12-31.html"),
-        ("follow-iraq.html", "iraq.html"),
         ("germany-poll.html?if=Merz+resigns", "germany.html?if=Merz+resigns"),
     ],
 )
-def test_an_old_address_or_another_spelling_leads_on(
+def test_the_id_of_a_range_or_another_spelling_leads_on(
     client: Client, address: str, page: str
 ) -> None:
     assert client.get(f"/{address}").headers["location"].partition("#")[0] == f"/{page}"

@@ -185,7 +185,7 @@ def test_a_worker_is_killed_when_its_time_is_up(server: Running) -> None:
         server.workers.time_limit_seconds *= 2
         answer = server.client.get("/iraq.json")
         assert answer.status_code == 422
-        assert "stopped after" in answer.json()["error"]
+        assert "stopped after" in answer.json()["detail"]
     assert server.workers.alive() == 0
 
 

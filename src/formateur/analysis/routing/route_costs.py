@@ -22,7 +22,6 @@ That makes 5.95, and a little is added to break ties:
 A cost is what the parties give up, and no probability: history often takes none of the routes.
 """
 
-import warnings
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, fields
 from functools import cached_property
@@ -49,7 +48,6 @@ COST_UNIT = 10_000
 TIE_BREAKS = 50
 LEFT_RIGHT_POINTS = 10
 CORDON = 3  # parties that have ruled one out; more add nothing to its cost
-WITHOUT_EFFECT = ("across_the_floor", "new_partner_size", "successor_ceiling")
 SEATING_POINTS = 8.5  # the parties of a chamber seldom span the whole scale
 
 
@@ -94,8 +92,6 @@ class RouteCosts:
     far_from_leader, far_apart
         Winning over a party so many points (of ten, from left to right) from the winner's party,
         or from one of the winner's backers, costs as much again as breaking a pledge.
-    across_the_floor, new_partner_size, successor_ceiling
-        Deprecated: they set rules of plausibility, which version 2 does not have.
 
     Raises
     ------
@@ -128,19 +124,12 @@ class RouteCosts:
     free_margin: float = 1.5
     far_from_leader: float = 5.0
     far_apart: float = 6.0
-    across_the_floor: float = 3.5
-    new_partner_size: float = 0.4
-    successor_ceiling: float = 8.0
 
     def __post_init__(self) -> None:
         for option in fields(self):
             weight = getattr(self, option.name)
             if not 0 <= weight < inf:
                 raise ModelError(f"{option.name} is {weight}; give a finite number, 0 or more")
-        for option in fields(self):
-            if option.name in WITHOUT_EFFECT and getattr(self, option.name) != option.default:
-                message = f"RouteCosts.{option.name} has no effect since version 2; leave it out"
-                warnings.warn(message, DeprecationWarning, stacklevel=3)
         if self.full_size == 0:
             raise ModelError("full_size is 0; give a share of the chamber above 0, such as 0.1")
 

@@ -45,7 +45,6 @@ SCORES = (
     "baseline",
     "verdict",
     "base_rate",
-    "earlier",
 )
 SHARES = (
     "within_one",
@@ -114,7 +113,6 @@ def _sections() -> Iterator[Section]:
     )
     yield _table("cabinets", [*_cabinet_rows(cabinets)], fields)
     yield Passage("limits", phrase("track-heading", topic="limits"), tuple(_limits(record)))
-    yield _comparison("earlier_model", "sample", record["earlier_model"], "earlier")
     yield _table("misses", [*map(_miss_row, record["misses"])], ("where", "favorite", "cabinet"))
     fields = ("days", "n", "method", "in_80", "in_95", "majority_brier", "threshold_brier")
     yield _table("polls", [*_poll_rows(polls["horizons"])], fields)
@@ -130,9 +128,9 @@ def _sections() -> Iterator[Section]:
     talks = record["talks"]
     rows = [{"method": name, "n": talks["n"], **talks[name]} for name in ("model", "own_past")]
     yield _table("talks", rows, ("n", "method", "log_error", "in_80"))
-    yield _comparison("month", "sample", record["month"]["samples"], "base_rate")
+    yield _comparison("month", "sample", record["month"]["samples"])
     countries = {_place(name): row for name, row in record["month"]["countries"].items()}
-    yield _comparison("month_countries", "where", countries, "base_rate")
+    yield _comparison("month_countries", "where", countries)
     posts = record["posts"]
     rows = [{"method": name, "n": posts["n"], **posts[name]} for name in ("model", "proportional")]
     yield _table("posts", rows, ("n", "method", "error", "within_one"))
@@ -142,15 +140,15 @@ def _sections() -> Iterator[Section]:
     yield from _saved()
 
 
-def _comparison(topic: str, label: str, samples: Mapping[str, Row], baseline: str) -> Table:
-    """Return Brier scores beside a ``baseline``; the column ``label`` names each sample."""
+def _comparison(topic: str, label: str, samples: Mapping[str, Row]) -> Table:
+    """Return Brier scores beside the base rate's; the column ``label`` names each sample."""
     rows = []
     for name, scores in samples.items():
         ratio = f"{scores['ratio']:.2f}"
         if scores["n"] >= FEWEST_FOR_INTERVAL:
             ratio += f" ({scores['low']:.2f}\N{EN DASH}{scores['high']:.2f})"
-        rows.append({label: name, **scores, baseline: scores["baseline"], "ratio_range": ratio})
-    return _table(topic, rows, (label, "n", "forecasts", "brier", baseline, "ratio_range"))
+        rows.append({label: name, **scores, "base_rate": scores["baseline"], "ratio_range": ratio})
+    return _table(topic, rows, (label, "n", "forecasts", "brier", "base_rate", "ratio_range"))
 
 
 def _limits(record: Mapping[str, Any]) -> Iterator[Sentence]:

@@ -1,6 +1,5 @@
 """The routes of the server; ``/openapi.json`` describes them."""
 
-import json
 from asyncio import create_task
 from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
@@ -15,7 +14,7 @@ from fastapi import APIRouter, Depends, FastAPI, Form, Query, Request, Response,
 from fastapi.concurrency import run_in_threadpool
 from fastapi.exceptions import RequestValidationError
 from fastapi.middleware.gzip import GZipMiddleware
-from fastapi.responses import HTMLResponse, JSONResponse
+from fastapi.responses import HTMLResponse
 from fastapi.staticfiles import StaticFiles
 from pydantic import BaseModel
 from starlette.exceptions import HTTPException
@@ -470,10 +469,7 @@ async def _refuse(request: Request, error: Exception) -> Response:
         text = describe_error(error)
     path = request.scope["path"]
     if path.endswith(".json") or path.startswith("/api/"):
-        details = json.loads(api.problem(status, text).content)
-        if not _is_api(request):
-            details["error"] = text  # where version 1 had it
-        return JSONResponse(details, status, headers, api.PROBLEM_JSON)
+        return Response(api.problem(status, text).content, status, headers, api.PROBLEM_JSON)
     title = TITLES.get(status, "There is no answer to that.")
     exits = {} if status == HTTPStatus.UNAUTHORIZED else {"index.html": "All countries"}
     reply = notice(status, title, text, exits=exits)

@@ -55,15 +55,9 @@ const Compare = (() => {
   // --- the view and its address --------------------------------------------------------------------------------------
 
   function readAddress() {
-    const old = location.hash.match(/^#(\d{4}-\d\d-\d\d)(?:\/(days|from|name)\/(.*))?$/); // of the list of formations
-    const oldSort = { from: "-started", name: "name" }[old?.[2]] ?? "";
-    const fields = new URLSearchParams(
-      old ? `date=${old[1]}&sort=${oldSort}&q=${old[3] ?? ""}` : location.hash.slice(1),
-    );
+    const fields = new URLSearchParams(location.hash.slice(1));
     if (view && location.hash === "#answer") return history.replaceState(null, "", address()); // the skip link
-    const opening = $("#compare").dataset.table;
-    const isOfCountries = fields.size && opening === "elections" && location.hash !== "#answer"; // the page once opened with them
-    view = { table: fields.get("table") ?? (isOfCountries ? "countries" : opening), where: fields.getAll("where") };
+    view = { table: fields.get("table") ?? $("#compare").dataset.table, where: fields.getAll("where") };
     for (const name of ["q", "region", "since", "date", "sort"]) view[name] = fields.get(name) ?? "";
     if (view.q || view.region || view.since || view.date || innerWidth > PHONE_WIDTH) $("#controls").open = true;
     show();

@@ -1,5 +1,5 @@
 "use strict";
-/* A polity's page: its views, links within it, its sources, and addresses that were made for an earlier version. */
+/* A polity's page: its views, links within it, and its sources. */
 (() => {
   const $ = query => document.querySelector(query);
   const all = query => [...document.querySelectorAll(query)];
@@ -80,24 +80,6 @@
     else showViewOf(main); // the browser itself finds what is in the brief
   }
 
-  // Once a page had all its days, and a scenario stood after "#": #2022-02-06/if/A+sentence
-  function followOldAddress() {
-    const [, day, sentences = ""] = location.hash.match(/^#(\d{4}-\d\d-\d\d)?\/?(?:if\/(.*))?$/) ?? [];
-    const query = sentences
-      .split("/beside/")[0]
-      .split("/")
-      .filter(Boolean)
-      .map(sentence => `if=${sentence}`)
-      .join("&");
-    const isEarlier = day && Date.parse(day) < Date.parse(`${document.body.dataset.dated} UTC`);
-    const pages = all(".band a").map(link => link.getAttribute("href"));
-    let page = isEarlier ? (pages.findLast(href => href.slice(-15, -5) <= day) ?? pages[0]) : null;
-    if (isEarlier && !page && "served" in main.dataset) page = `${main.dataset.served}-${day}.html`;
-    const search = [location.search.slice(1), query].filter(Boolean).join("&");
-    if (page || query) location.replace((page ?? "") + (search && `?${search}`));
-    else if (isEarlier) showNotice(`This link is of ${day}, which has no page here. For any day, run: formateur serve`);
-  }
-
   function showNotice(sentence) {
     $("#notice").dataset.kept = sentence; // the builder writes its own notices after it
     $("#notice").prepend(`${sentence} `);
@@ -108,7 +90,6 @@
     const quoted = sentences.join(" ").replace(/^(.{60}).+/su, "$1…");
     showNotice(`This page shows the record, not the scenario in its address: “${quoted}”. That needs formateur serve.`);
   }
-  followOldAddress();
   followAddress();
   addEventListener("hashchange", followAddress);
   document.documentElement.classList.add("js");

@@ -35,17 +35,15 @@ const Scenario = (() => {
 
   // --- reading -------------------------------------------------------------------------------------------------------
 
-  /** Return the pairs of choice and number in "for", in "25-for:43-against", or in an old link's "for:3" with its rebels. */
-  function readShares(model, parts, seats) {
+  /** Return the pairs of choice and number in "for", or in "25-for:43-against". */
+  function readShares(parts, seats) {
     if (/^\d+-/.test(parts[0])) return parts.map(part => [part.replace(/^\d+-/, ""), parseInt(part, 10)]);
-    const [choice = "", rebels = 0] = parts;
-    const opposite = model.choices[choice]?.opposite;
-    return [[choice, seats - rebels], ...(rebels ? [[opposite, +rebels]] : [])];
+    return [[parts.join(":"), seats]];
   }
 
   function readSplit(model, group, parts) {
     const seats = seatsOf(model, group);
-    const shares = readShares(model, parts, seats);
+    const shares = readShares(parts, seats);
     const offered = [...model.offered, ...Object.keys(Formulas.startOf(model, group))];
     const allowed = model.isCoalition ? offered : Object.keys(model.choices);
     const unknown = shares.find(([choice]) => !allowed.includes(choice));
@@ -134,8 +132,7 @@ const Scenario = (() => {
     const seats = data.spare && (data.seats ?? address.get("seats")); // the server has counted them itself
     const hasSeats = !data.spare || readSeats(seats);
     const state = { model, seats, hasSeats, sheets: new Map(), beside: new Map(), dropped: new Set(), notices };
-    // A quorum was once counted apart from its vote.
-    const about = address.get("about")?.replace(/^quorum\./, "vote.") ?? model?.subject;
+    const about = address.get("about") ?? model?.subject;
     if (ballot === undefined || !hasSeats) return { ...state, model: null };
     if (about !== model?.subject || (!model && address.has("set"))) notify("subject");
     else if (model) readChoices(state, address);

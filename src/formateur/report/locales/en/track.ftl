@@ -8,7 +8,6 @@ track-polls = On the eve of { $number } German and Swedish elections, 95% interv
 track-heading = { $topic ->
     [cabinets] Who governs, beside simple rules
     [limits] Where it is weak
-    [earlier_model] Who governs, beside the model of version 2.0 on the same days
     [month] A government within 30 days, from day 63 of a wait, since 2008
     [month_countries] The same by country
     [misses] The worst misses
@@ -65,7 +64,6 @@ track-column = { $column ->
     [low] 95% from
     [high] To
     [forecasts] Days
-    [earlier] Version 2.0
     [ratio_range] Ratio (95% interval)
     [saved] Saved
     [version] Version
@@ -79,18 +77,13 @@ track-label = { $label ->
     [between_elections] Eve of a mid-term change
     [during_talks] Days of talks
     [before_last_days] Without the last three days
-    [polling_days] Polling days
-    [random_weeks] Random weeks of talks
-    [spaced_days] Evenly spaced days of talks
-    [random_weeks_early] Without the last three days
-    [spaced_days_early] Without the last three days
     [all_countries] All countries
     [tested_countries] Where cabinets are forecast
     [other_countries] Elsewhere
     [from_zero] Fitted from zero
     [eve] On the eve
     [eve_without_deadlocks] Of those, outside two deadlocks
-    [eve_added] On the eve, votes added later
+    [eve_added] On the eve, votes not used to set the chances
     [three_days] Three days before
     [seven_days] Seven days before
     [proportional] In proportion to seats
@@ -129,7 +122,7 @@ track-saved = These { $number } forecasts are on { $questions } questions. { $br
 track-withheld = Untested, and so kept only to be scored
 
 track-limit-leader = On polling day it names the leading party no better than the rule that the largest party leads: { $model } against { $rule }, a gap of a few cases.
-track-limit-markets = Betting markets did better in a small sample: on 18 questions their prices had a Brier score of 0.22, and version 2.1 of Formateur 0.38. The questions were no random sample.
+track-limit-markets = Betting markets did better in a small sample: on 18 questions their prices had a Brier score of 0.22, and Formateur 0.38. The questions were no random sample.
 track-limit-elections = The days of talks come from { $scored } formations that brought a cabinet; { $number } waits in those countries are left out because they ended in an election. The chance within 30 days is scored on those too.
 track-limit-month = Where cabinets are not forecast, that chance did no better than one chance for all, and clearly worse in { $places }. Answers give precedents there instead; the scores include those places.
 track-exception = { $heading }: where it said { $forecast }, { $observed } came (95% interval { $low } to { $high }).
@@ -137,13 +130,13 @@ track-no-exception = In every other band, what was said lies within the 95% inte
 
 track-note-scores = The Brier score is the mean squared error of the chances: 0 is perfect, and always saying 50% gives 0.25. AUC and C-index say how often what came had a higher chance than what did not: 0.5 is a coin. Favourite and Top five count the real cabinet; Leader, its head's party.
 track-note-baselines = A simple rule gives each party the chance that such a party had in 1980 to 1999. Each forecast uses weights fitted before its day.
-track-note-minority = Minority cabinets are still somewhat too likely: the forecast gave them { $forecast } on average, and { $observed } came.
+track-note-minority = Minority cabinets are somewhat too likely: the forecast gave them { $forecast } on average, and { $observed } came.
 track-note-red-lines = A red line counts more than a pledge. Cabinets that break one were given { $forecast }, and { $observed } came; with one weight for both they would have had { $alike }. That changes the log score by { $gain } in { $number } formations, with a standard error of { $error }, which is no difference.
 track-note-chain = In Germany and Sweden, only the rows since 2017 are wholly forward in time, and five elections prove little; on the eve the model is no better there than the simple rule. Nor does it name the very cabinet more often than that rule before a mid-term change.
 track-note-hindsight = Several things flatter these scores. A party has one position for life, often from a later survey. Pledges, named leaders and alliances were recorded afterwards, and alliances mostly where the model had missed. The features were chosen with these cases in view, as were the values from which the weights of pledges and talks start; the rows “Fitted from zero” do without those values.
 track-note-lists = In list systems the ranges are those of seats, and the outcome is the first cabinet, even one that fell at once, as Poland's did in 2023. Switzerland is scored but not forecast; Israel is forecast but not scored. The polls are those of APOPOD, by Filip van Laenen and contributors.
-track-note-votes = A vote that is called open is scored as 50%, and only votes that were held count. The two deadlocks are Lebanon's of 2014 and Nepal's of 2010. Only the two outer bands have proved reliable, and on the votes added since the model was made it did no better than the verdict alone.
-track-note-settings = The floor on polling errors outside Germany and Sweden is chosen for each year from earlier elections. The allowance for a head whose vote is pledged is left out of the scores. Still chosen with hindsight: which party each polled name stands for, which parties count as regional, and the fixed chances of the next vote, which only the votes added later test.
+track-note-votes = A vote that is called open is scored as 50%, and only votes that were held count. The two deadlocks are Lebanon's of 2014 and Nepal's of 2010. Only the two outer bands have proved reliable, and on the votes that were not used to set the chances it did no better than the verdict alone.
+track-note-settings = The floor on polling errors outside Germany and Sweden is chosen for each year from earlier elections. The allowance for a head whose vote is pledged is left out of the scores. Still chosen with hindsight: which party each polled name stands for, which parties count as regional, and the fixed chances of the next vote, which are tested only by the votes that were not used to set them.
 track-plot-forecast = The forecast said
 track-plot-observed = It happened
 track-plot-key = Each dot is a tenth of the scale, larger for more forecasts, and its line is the 95% interval of what happened. On the diagonal, things happened as often as was forecast.
