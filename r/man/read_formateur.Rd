@@ -3,6 +3,10 @@
 \alias{codebook}
 \title{Read an Export of Formateur}
 \description{Days come as dates, numbers as numbers, and what is not known as \code{NA}.}
+\details{
+Language models compiled the record that ships with Formateur from the cited sources and public data sets.
+No person has checked it. Entries that users or publishers add are their own.
+}
 \usage{
 read_formateur(folder)
 codebook(folder)

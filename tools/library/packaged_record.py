@@ -2,7 +2,7 @@
 
 import json
 from pathlib import Path
-from textwrap import TextWrapper
+from textwrap import TextWrapper, fill
 
 from formateur.record.catalog.datasets import datasets
 from formateur.record.catalog.library import LIBRARY, POLITY_FILE, read_data
@@ -13,6 +13,7 @@ from formateur.record.catalog.release import (
     RECORD_FORMAT,
     read_release,
 )
+from formateur.report.document.codebook import AUTHORSHIP, MEANING_OF_CHECKED
 
 
 def require_packaged() -> None:
@@ -36,7 +37,8 @@ def licence_text() -> str:
     wrapper = TextWrapper(120, "- ", "  ", break_long_words=False, break_on_hyphens=False)
     listed = "\n".join(wrapper.fill(dataset.describe()) for dataset in datasets())
     template = Path(__file__).with_name("licence_template.txt").read_text("utf-8")
-    return template.format(datasets=listed)
+    authorship = fill(f"{AUTHORSHIP} {MEANING_OF_CHECKED}", 120)
+    return template.format(authorship=authorship, datasets=listed)
 
 
 GENERATED = {

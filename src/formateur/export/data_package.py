@@ -13,7 +13,7 @@ from typing import Any
 from formateur.errors import FormateurError
 from formateur.record.catalog.datasets import OWN_LICENCE, datasets, licence_address
 from formateur.record.catalog.library import RECORD_DATE, version_note
-from formateur.report.document.codebook import Codebook, columns_of
+from formateur.report.document.codebook import AUTHORSHIP, MEANING_OF_CHECKED, Codebook, columns_of
 from formateur.report.document.columns import STORAGE_TYPES
 from formateur.storage.formats.atomic_write import save, working_files
 from formateur.version import __version__
@@ -73,7 +73,7 @@ def render_codebook(codebook: Codebook, about: str = "") -> str:
     """Return a codebook as Markdown: what every column of every table means."""
     blocks = [
         f"# {codebook['title']}",
-        f"{codebook['about']}\nTo cite: {citation(codebook)}.",
+        f"{description(codebook)}\nTo cite: {citation(codebook)}.",
         about,
     ]
     for name, table in codebook["tables"].items():
@@ -91,7 +91,7 @@ def _package(codebook: Codebook) -> dict[str, Any]:
     return {
         "name": codebook["name"],
         "title": codebook["title"],
-        "description": codebook["about"],
+        "description": description(codebook),
         "version": __version__,
         "record_date": str(RECORD_DATE),
         "created": f"{date.today()}T00:00:00Z",  # noqa: DTZ011 - with a time, by the standard
@@ -142,6 +142,11 @@ def source_cells(source: Source) -> dict[str, Any]:
         "unreliable": source.unreliable,
         "month_only": source.month_only,
     }
+
+
+def description(codebook: Codebook) -> str:
+    """Say what a data set holds, and who compiled it."""
+    return f"{codebook['about']}\n{AUTHORSHIP}\n{MEANING_OF_CHECKED}\n"
 
 
 def citation(codebook: Codebook) -> str:

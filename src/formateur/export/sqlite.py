@@ -6,7 +6,7 @@ from contextlib import closing
 from pathlib import Path
 
 from formateur.errors import FormateurError
-from formateur.export.data_package import citation, declare_licences
+from formateur.export.data_package import citation, declare_licences, description
 from formateur.formatting import join_list
 from formateur.report.document.codebook import Codebook, columns_of
 from formateur.report.document.columns import STORAGE_TYPES
@@ -120,7 +120,7 @@ def _describe(database: sqlite3.Connection, codebook: Codebook) -> None:
     )
     about = (
         codebook["title"],
-        codebook["about"],
+        description(codebook),
         citation(codebook),
         declare_licences(codebook),
     )

@@ -7,7 +7,7 @@ about: |
   An empty field is not known or does not apply, and is never zero; a list has semicolons between its entries.
   The cabinets formed on a parliament elected since 1945 in 37 countries come from ParlGov, up to June 2023 (`source`: ParlGov).
   Since then the library has the governments of every polity, and before it some of some: take no rates from those.
-  They were read in late 2026 from official results, news reports, the United Nations' list of heads of state and government, the CIA World Factbook and Wikipedia.
+  Language models compiled those in late 2026 from official results, news reports, the United Nations' list of heads of state and government, the CIA World Factbook and Wikipedia.
 
   Known faults: a few elections have the seats of the groups that were formed afterwards, and seats that ParlGov does not list are counted as `others`.
   A party in a cabinet has no seats where its members were elected on another's list.

@@ -1,4 +1,4 @@
-"""The codebooks, which say what each table and column of the exports means."""
+"""The codebooks, which say what each table and column of the exports means, and who made them."""
 
 from collections.abc import Mapping
 from functools import cache
@@ -10,6 +10,18 @@ from formateur.report.document.columns import Column
 
 WORLD = "world-codebook"
 Codebook = Mapping[str, Any]
+
+# The Method page, the exports and the licence all quote these. They name only the shipped record,
+# so they stay true for an installed archive, a desk's site, and an export with a user's events.
+AUTHORSHIP = (
+    "Language models compiled the record that ships with Formateur from the cited sources and "
+    "public data sets. No person has checked it. "
+    "Entries that users or publishers add are their own."
+)
+MEANING_OF_CHECKED = (
+    "In the shipped record, “checked” and “verified” mean only that an entry was taken from a "
+    "source or compared with one. “Our reading” and “general knowledge” are a language model's."
+)
 
 
 @cache

@@ -3,6 +3,7 @@
 from formateur.formatting import capitalize
 from formateur.record.catalog.countries import country
 from formateur.record.catalog.library import library_polities
+from formateur.report.document.codebook import AUTHORSHIP, MEANING_OF_CHECKED
 from formateur.report.document.layout import Typesetter
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage, Table
@@ -22,6 +23,8 @@ def method_page() -> str:
             "It counts seats, applies the constitution, and holds parties to what they have said "
             "in public. The arithmetic is exact; what goes into it is not."
         ),
+        authorship=AUTHORSHIP,
+        meaning_of_checked=MEANING_OF_CHECKED,
     )
 
 
@@ -62,4 +65,4 @@ def llms_text() -> str:
         tile = latest_tile(polity_id, with_own=False)
         rows.append((polity_id, capitalize(country(tile.country).name), tile.summary, tile.as_of))
     template = templates().get_template("llms.txt.j2")
-    return template.render(rows=rows, formations=formation_headers())
+    return template.render(rows=rows, formations=formation_headers(), authorship=AUTHORSHIP)
