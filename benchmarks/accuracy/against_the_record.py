@@ -1,7 +1,10 @@
-"""Compare the verdict on the eve of each past vote with its result, as a page of the manual.
+"""Compare the verdict on the eve of each past vote with its result, and write the page on accuracy.
 
 ``make accuracy`` writes ``docs/explanation/accuracy.md``, and the README's table.
 An evening counts if the vote was called by then. The verdict is that of ``formateur brief``.
+
+``trials.csv`` has the figures that this script does not compute, one row for each subject. A newer
+trial or run replaces its row.
 """
 
 import re
@@ -9,8 +12,6 @@ import sys
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import groupby
-from operator import itemgetter
 from pathlib import Path
 from typing import Any
 
@@ -19,27 +20,24 @@ from backtest.vote_scoring import past_votes
 from betting_prices import compare_with_prices
 from coverage_claims import COVERAGE_PAGE, with_coverage
 from crisis_days import crisis_days, render_crises
-from new_waits import read_rows, render_first_score, render_first_score_claim
-from scored_cases import Case, fixed_cases
+from new_waits import name_evening, read_rows, render_first_score, render_first_score_claim
 
 import formateur as fm
-from formateur.analysis.findings.key_vote import KeyVote
-from formateur.analysis.findings.standings import find_standing
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Verdict
 from formateur.cli.options import Scheduler, Workers, job_runner
 from formateur.forecasting.track_record import track_record
+from formateur.formatting import join_list
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.polity import Period
 from formateur.report.document.sections import Table
-from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.listings.coverage import coverage_report
-from formateur.report.wording.drafts import compose
 from formateur.storage.files import load_formation
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE, README = ROOT / "docs" / "explanation" / "accuracy.md", ROOT / "README.md"
 CLAIMS = re.compile(r"(?<=<!-- make accuracy -->\n).*?(?=<!-- end -->)", re.DOTALL)
+HALF = 0.5
 VERDICT_LABELS = {
     "cannot": "cannot succeed",
     "can": "can, but only with some who are undeclared",
@@ -53,15 +51,11 @@ class Evening:
     """An evening before a vote: the verdict, whether the vote succeeded, and who was elected."""
 
     formation: str
-    title: str
     day: str
     verdict: str
-    headline: str
     needed: float  # the share of the undeclared
     won: bool
-    winner: str | None = None
     winner_label: str | None = None  # what the winner had been called
-    is_upset: bool = False
 
     @property
     def is_miss(self) -> bool:
@@ -82,39 +76,25 @@ def vote_eves(formation: Period) -> Iterator[Evening]:
             needed = min(analysis.shortfall / (analysis.undeclared or 1), 1)
         yield Evening(
             formation.id,
-            formation.file.title,
             str(situation.day),
             str(analysis.verdict),
-            _summary(vote.key),
             needed,
             won,
-            **_winner_fields(situation, elected),
+            _winner_label(situation, elected),
         )
 
 
-def _summary(vote: KeyVote) -> str:
-    message = word_finding(find_standing(vote), Words(vote.situation, vote))
-    return compose(vote.situation, [message])[0].text
-
-
-def _winner_fields(situation: fm.Situation, winner: str | None) -> dict[str, Any]:
-    """Return the fields of `Evening` on the winner; none unless the candidates were known."""
+def _winner_label(situation: fm.Situation, winner: str | None) -> str | None:
+    """Return what the ``winner`` had been called; None unless the candidates were known."""
     election = next_election(situation) if winner else None
     if election is None:
-        return {}
-    verdicts = (chance.verdict for chance in election.best if chance.candidate == winner)
-    verdict, expected = next(verdicts, None), election.winner
-    if expected and expected.candidate == winner:
-        label = "the winner"
-    elif verdict is None:
-        label = "not named"
-    else:
-        label = "impossible" if verdict is Verdict.CANNOT else "possible"
-    return {
-        "winner": situation.period.people[winner].name,
-        "winner_label": label,
-        "is_upset": label == "impossible" or bool(expected and expected.candidate != winner),
-    }
+        return None
+    if election.winner and election.winner.candidate == winner:
+        return "the winner"
+    for chance in election.best:
+        if chance.candidate == winner:
+            return "impossible" if chance.verdict is Verdict.CANNOT else "possible"
+    return "not named"
 
 
 def evening_rows(name: str) -> list[dict[str, Any]]:
@@ -122,158 +102,119 @@ def evening_rows(name: str) -> list[dict[str, Any]]:
     return [*map(vars, vote_eves(load_formation(name)))]
 
 
-def split_cases(evenings: list[Evening]) -> tuple[list[Evening], list[Evening]]:
-    """Return the evenings on which version 1.0 was scored, and those that have come since."""
-    cases = {*fixed_cases("verdict")}
-    fixed = [item for item in evenings if Case(item.formation, item.day, "sitting") in cases]
-    return fixed, [evening for evening in evenings if evening not in fixed]
-
-
 def render_page(evenings: list[Evening]) -> str:
     """Return the page as Markdown."""
-    evenings, later = split_cases(evenings)
-    counts = Counter((evening.verdict, evening.won) for evening in evenings)
-    formations = len({evening.title for evening in evenings})
     lines = [
-        "# Accuracy: past votes and days of crisis",
+        "# Accuracy",
         "",
-        "On the evening before a vote, Formateur gives a {term}`verdict`, such as that the vote",
-        "cannot succeed. This page compares those verdicts with what happened the next day.",
-        "Results on cases that we had not seen come first, because they say more about tomorrow.",
-        "`make accuracy` writes the page from the library.",
+        "This page says how often Formateur was right in tests. The forecast has its own",
+        "{doc}`track record <track-record>`, and {doc}`limitations` lists what to be careful with.",
+        "`make accuracy` writes this page.",
+        "",
+        "## The record",
+        "",
+        "Language models compiled {doc}`the record <record>`, and no person has checked it.",
+        "*Unchecked* means that an entry was not confirmed by a source.",
+        render_unchecked(),
+        "",
+        "## Will tomorrow's vote pass?",
+        "",
+        "On the evening before a vote, Formateur counts the pledges and gives a",
+        "{doc}`verdict <answers>`. These tests compare it with the result, where the record",
+        "follows a government's formation day by day. Only earlier statements count, but the",
+        "models that recorded them knew the results. Dates are those of the evening before.",
+        "",
+        *render_first_score(),
+        "",
+        *render_votes(evenings),
         "",
         "## Independent trials",
         "",
-        "In each trial a language model fixed its cases before it saw and graded the answers.",
-        "These are its first counts, the latest first. We mended much of what it found, and never",
-        "asked the same cases again. Its single cases were not kept.",
+        "In each trial a language model chose its cases, and then graded the results, so all these",
+        "figures are model-labelled. Each is the first count of the latest trial of its kind.",
+        "Many of the faults were fixed afterwards, but the effect of that is unmeasured.",
         "",
-        *render_trials(),
-        *render_first_score("2.1"),
+        *render_trials("trial"),
         "",
-        "A Brier score is the mean squared error of chances: to say 90% of a vote that passes",
-        "costs 0.01, and of one that fails 0.81.",
+        "## Benchmarks",
         "",
-        *render_first_score("2.0"),
+        "Scripts score these against the record or against model-labelled cases.",
+        "`benchmarks/README.md` has their commands and methods.",
         "",
-        "## Votes that we knew",
+        *render_trials("benchmark"),
         "",
-        f"These are {len(evenings)} evenings of {formations} formations. Each is answered with",
-        "what was known that evening, but we knew the results when we compiled the record.",
-        "Like the two tests above, they are all from formations that are followed day by day.",
-        "",
-        "| The verdict was that the vote … | evenings | it succeeded | it failed |",
-        "|---|---:|---:|---:|",
+        render_crises(crisis_days()),
     ]
-    for verdict, label in VERDICT_LABELS.items():
-        won, lost = counts[verdict, True], counts[verdict, False]
-        lines.append(f"| {label} | {won + lost} | {won} | {lost} |")
-    blocked = Counter(evening.title for evening in evenings if evening.verdict == "cannot")
-    deadlocks = dict(blocked.most_common(2))
-    cannot = counts["cannot", True] + counts["cannot", False]
-    lines += [
+    return "\n".join(lines) + "\n"
+
+
+def render_votes(evenings: list[Evening]) -> list[str]:
+    """Return the lines on how today's verdicts compare with all votes on record."""
+    counts = Counter((evening.verdict, evening.won) for evening in evenings)
+    formations = {evening.formation for evening in evenings}
+    lines = [
+        f"The next table has today's verdicts on all {len(evenings)} votes of {len(formations)}",
+        "formations. They were in view during development, so expect worse on new ones.",
         "",
-        f"*Cannot* was followed by failure on {counts['cannot', False]} of {cannot} evenings.",
-        f"Of these, {sum(deadlocks.values())} are from two deadlocks: {'; '.join(deadlocks)}.",
-        "",
-    ]
-    lines += ["## Each of these misses by name", ""]
-    misses = [evening for evening in evenings if evening.is_miss]
-    lines += [_describe_miss(evening) for evening in misses] or ["None."]
-    lines += ["", "## Who won", "", *_describe_winners(evenings)]
-    lines += ["", "## Can, but only with some who are undeclared", ""]
-    lines += [
-        "This verdict says more if few of the undeclared are needed:",
-        "",
-        "| needed | evenings | succeeded |",
+        "| The verdict was that the vote … | it passed | it failed |",
         "|---|---:|---:|",
     ]
-    shares = {
-        "up to a quarter": (0, 0.25),
-        "up to half": (0.25, 0.5),
-        "up to three quarters": (0.5, 0.75),
-        "more": (0.75, 1),
-    }
-    can = [evening for evening in evenings if evening.needed]
-    for label, (low, high) in shares.items():
-        band = [evening for evening in can if low < evening.needed <= high]
-        lines.append(f"| {label} | {len(band)} | {sum(evening.won for evening in band)} |")
-    return "\n".join([*lines, *_describe_later(later)]) + "\n"
+    for verdict, label in VERDICT_LABELS.items():
+        lines.append(f"| {label} | {counts[verdict, True]} | {counts[verdict, False]} |")
+
+    blocked = Counter(evening.formation for evening in evenings if evening.verdict == "cannot")
+    in_deadlocks = sum(number for _, number in blocked.most_common(2))
+    lines += ["", f"Two deadlocks supply {in_deadlocks} votes of the first row."]
+    misses = [name_evening(item.formation, item.day) for item in evenings if item.is_miss]
+    if misses:
+        lines.append(f"The verdict was wrong in {join_list(misses)}.")
+    return [*lines, _describe_open_votes(evenings), "", _describe_winners(evenings)]
 
 
-def render_trials() -> list[str]:
-    """Return a list item for each independent trial, under the version that it led to."""
-    lines = []
-    for version, rows in groupby(reversed(read_rows("trials.csv")), itemgetter("version")):
-        lines += [f"### On the way to version {version}", ""]
-        for row in rows:
-            lines.append(f"- **{row['subject']}.** {row['good']} of {row['cases']} {row['claim']}.")
-        lines.append("")
+def _describe_open_votes(evenings: list[Evening]) -> str:
+    """Say how the verdict "can" depends on the share of the undeclared that is needed."""
+    few = [evening.won for evening in evenings if 0 < evening.needed <= HALF]
+    many = [evening.won for evening in evenings if evening.needed > HALF]
+    return (
+        f"Where at most half of the undeclared members were needed, {sum(few)} of {len(few)} "
+        f"votes passed; where more were needed, {sum(many)} of {len(many)}."
+    )
+
+
+def _describe_winners(evenings: list[Evening]) -> str:
+    """Say what the winners of elections had been called on the evening before."""
+    labels = Counter(evening.winner_label for evening in evenings if evening.winner_label)
+    return (
+        f"In {labels.total()} of the votes, somebody was elected and the candidates were known. "
+        f"Formateur had named the winner in {labels['the winner']}. It had called their win "
+        f"possible in {labels['possible']} and impossible in {labels['impossible']}, and had not "
+        f"listed them in {labels['not named']}."
+    )
+
+
+def render_trials(kind: str) -> list[str]:
+    """Return the table of the rows of ``trials.csv`` that are a ``trial``, or a ``benchmark``."""
+    lines = ["| subject | result |", "|---|---|"]
+    for row in read_rows("trials.csv"):
+        if row["kind"] == kind:
+            lines.append(f"| {row['subject']} | {_result(row)} |")
     return lines
 
 
-def _describe_later(evenings: list[Evening]) -> list[str]:
-    if not evenings:
-        return []
-    misses = [_describe_miss(evening) for evening in evenings if evening.is_miss]
-    count = f"The verdict was wrong on {len(misses)} of these {len(evenings)} evenings."
-    return ["", "## Votes added since version 1.0", "", count, "", *misses]
-
-
-def _describe_winners(evenings: list[Evening]) -> Iterator[str]:
-    """Yield lines on what the winners of elections had been called, and the upsets."""
-    labels = Counter(evening.winner_label for evening in evenings if evening.winner_label)
-    missed = [
-        f"- **{evening.title}**, {evening.day}: {evening.winner} won."
-        for evening in evenings
-        if evening.is_upset
-    ]
-    yield (
-        f"On {sum(labels.values())} evenings it was known who stood, "
-        "and somebody was elected the next day."
-    )
-    yield "The evening before, whoever won had been called"
-    yield ""
-    yield from (
-        f"- {label}: {labels[label]}"
-        for label in ("the winner", "possible", "impossible", "not named")
-    )
-    if missed:
-        yield ""
-        yield (
-            "Where another was called the winner, or the winner impossible, "
-            "somebody changed sides that day:"
-        )
-        yield from ("", *missed)
-
-
-def _describe_miss(evening: Evening) -> str:
-    ended = "succeeded" if evening.won else "failed"
-    return f"- **{evening.title}**, {evening.day}: “{evening.headline}” It {ended}."
-
-
-def latest_trial(subject: str) -> tuple[int, int]:
-    """Return the good cases and all cases of the last trial on a ``subject``."""
-    row = [row for row in read_rows("trials.csv") if row["subject"] == subject][-1]
-    return int(row["good"]), int(row["cases"])
+def _result(row: dict[str, str]) -> str:
+    return " ".join(filter(None, (row["result"], row["detail"])))
 
 
 def render_claims() -> str:
-    """Return the README's table, with the latest trial of each kind."""
-    right, questions = latest_trial("Questions")
-    sound, answers = latest_trial("Answers")
-    first_tries, entries = latest_trial("Entries of three crises")
-    sound_briefs, briefs = latest_trial("Briefs on those entries")
+    """Return the README's table of headline figures."""
+    trials = {row["subject"]: row["result"] for row in read_rows("trials.csv")}
     cabinets = track_record()["cabinets"]["since_2000"]
     model, incumbents = cabinets["scores"]["model"], cabinets["scores"]["incumbents"]
     betting = compare_with_prices()
     rows = {
-        "New questions of a foreign desk": f"{right} of {questions} were answered wholly rightly.",
-        "Answers drawn at random": f"{answers - sound} of {answers} misled.",
-        "Formations entered in the browser": (
-            f"{first_tries} of {entries} entries were taken at the first try, and "
-            f"{briefs - sound_briefs} of the {briefs} briefs on them misled."
-        ),
+        "Questions of a foreign desk (model-labelled)": trials["Questions of a foreign desk"],
+        "Briefs and reasons (model-labelled)": trials["Briefs and reasons"],
+        "Entries in the browser (model-labelled)": trials["Entries in the browser"],
         "The next day's vote, in followed formations": render_first_score_claim(),
         "The next cabinet": (
             f"In {cabinets['n']} formations, each forecast from earlier years, its favourite came "
@@ -289,15 +230,15 @@ def render_claims() -> str:
 
 
 def render_unchecked() -> str:
-    """Return the README's line on how much of the record is unchecked."""
+    """Return the line on how much of the record is unchecked."""
     rows = coverage_report(RECORD_DATE).find(Table)[0].rows
     events = sum(row["events"] for row in rows)
     unchecked = events - sum(row["sourced"] for row in rows)
     latest = fm.world_table("countries").rows
     return (
-        f"\nOf the record's {events:,} events, {unchecked / events:.0%} are wholly or partly "
+        f"Of the record's {events:,} events, {unchecked / events:.0%} are wholly or partly "
         "unchecked, or have no source. So are the latest leader, parties or seats of "
-        f"{sum(row['unchecked'] for row in latest)} of {len(latest)} polities.\n"
+        f"{sum(row['unchecked'] for row in latest)} of {len(latest)} polities."
     )
 
 
@@ -306,16 +247,12 @@ def main(workers: Workers = None, scheduler: Scheduler = None) -> None:
     with job_runner("formation", workers, scheduler) as runner:
         results = runner.map(evening_rows, [(name,) for name in fm.library_formations()])
     evenings = [Evening(**row) for rows in results for row in rows]
-    crises = crisis_days()
-    readme = CLAIMS.sub(render_claims() + render_unchecked(), README.read_text(encoding="utf-8"))
+    claims = f"{render_claims()}\n{render_unchecked()}\n"
+    readme = CLAIMS.sub(claims, README.read_text(encoding="utf-8"))
     README.write_text(with_coverage(readme), encoding="utf-8", newline="\n")
     coverage = with_coverage(COVERAGE_PAGE.read_text(encoding="utf-8"))
     COVERAGE_PAGE.write_text(coverage, encoding="utf-8", newline="\n")
-    PAGE.write_text(
-        f"{render_page(evenings).rstrip()}\n\n{render_crises(crises)}",
-        encoding="utf-8",
-        newline="\n",
-    )
+    PAGE.write_text(render_page(evenings), encoding="utf-8", newline="\n")
 
 
 if __name__ == "__main__":

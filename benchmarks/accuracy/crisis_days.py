@@ -1,8 +1,10 @@
 """On a day of crisis, does the brief's lead name the head of government and what befell them?
 
-``crisis_days.csv`` was written down from general knowledge before the record had these events.
-It was in view while they were entered, so the score is a ceiling. A match does not show that the
-rest of the answer is right.
+Usage: python benchmarks/accuracy/crisis_days.py, which prints the leads that do not.
+
+A language model wrote ``crisis_days.csv`` from general knowledge, before the record had these
+events. It was in view while they were entered, so the score is a ceiling. A match does not show
+that the rest of the answer is right.
 """
 
 import csv
@@ -45,17 +47,15 @@ def crisis_days() -> list[CrisisDay]:
 
 
 def render_crises(days: list[CrisisDay]) -> str:
-    """Return a section of the manual's page on accuracy."""
-    missed = [f"- **{day.polity}**, {day.day}: “{day.lead}”" for day in days if not day.is_told]
-    lines = [
-        "## Days of crisis",
-        "",
-        f"On {len(days) - len(missed)} of {len(days)} well-known days of crisis, the brief's lead",
-        "names the head of government and the act: a lost vote, a resignation, a coup.",
-        "We had this list in view while we compiled the record; the trial above had other days.",
-        "",
-        "These use another verb than the list, or miss the news:" if missed else "",
-        "",
-        *missed,
-    ]
-    return "\n".join(lines) + "\n"
+    """Return a paragraph of the manual's page on accuracy."""
+    return (
+        f"On {sum(day.is_told for day in days)} of {len(days)} well-known days of crisis, the "
+        "brief's first paragraph names the head of government and what happened. That list was "
+        "known while the record was compiled, so the figure is an upper bound."
+    )
+
+
+if __name__ == "__main__":
+    for missed in crisis_days():
+        if not missed.is_told:
+            print(f"{missed.polity}, {missed.day}: {missed.lead}")

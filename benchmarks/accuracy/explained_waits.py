@@ -2,8 +2,8 @@
 
 Usage: python benchmarks/accuracy/explained_waits.py [FORMATION …]
 
-``waiting_days.csv`` fixes the sample: every seventh day of each wait in version 1.0.0, from the
-thirtieth day of its formation. Only the findings of the lead count, and not the lists under it.
+``waiting_days.csv`` fixes the sample: every seventh day of the waits that it lists, from the
+thirtieth day of the formation. Only the findings of the lead count, and not the lists under it.
 """
 
 import csv

@@ -9,7 +9,7 @@ The reports are other people's, and are not in this repository. FOLDER has one Y
     kind: ballot                  # or: talks
     text: |
       ... was backed by 179 lawmakers ...
-    figures:                      # marked by hand
+    figures:                      # the expected meanings (ours are model-labelled)
       - quote: "179"
         context: backed by 179 lawmakers    # stands once in the text, and has the quote
         meaning: in_favour

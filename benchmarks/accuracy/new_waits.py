@@ -1,10 +1,11 @@
-"""The waits that versions 2.0 and 2.1 added: what `why` names each day, and how their votes score.
+"""Two sets of waits that were scored before any tuning: what `why` names, and how votes came out.
 
 Usage: python benchmarks/accuracy/new_waits.py [--votes] [--world] [FORMATION …]
 
-``new_waits.csv`` lists them. ``--votes`` prints today's verdicts and chances on the eve of their
-votes. ``new_waits_first_score.csv`` is its first output, from before any refit or repair: keep it.
-``--world`` takes those of version 2.1 from ``world_waits.csv``, which has a first score too.
+``new_waits.csv`` lists one set; ``--world`` takes the other, from ``world_waits.csv``. ``--votes``
+prints today's verdicts and chances on the eve of their votes. Its first outputs, from before any
+refit or repair, are the files in `FIRST_SCORES`. Never rewrite those, since the waits have been
+used in development.
 """
 
 import csv
@@ -18,11 +19,11 @@ from backtest.metrics import brier
 from backtest.vote_scoring import VERDICT_CHANCES, past_votes
 from explained_waits import classify
 
-from formateur.forecasting.track_record import track_record
+from formateur.formatting import join_list
 from formateur.storage.files import load_formation
 
 MISSES = {("secured", "0"), ("blocked", "1")}  # by outlook and success
-FIRST_SCORES = {"2.0": "new_waits_first_score.csv", "2.1": "world_waits_first_score.csv"}
+FIRST_SCORES = ("new_waits_first_score.csv", "world_waits_first_score.csv")
 
 
 def read_rows(name: str) -> list[dict[str, str]]:
@@ -61,54 +62,59 @@ def print_votes(waits: list[dict[str, str]]) -> None:
             writer.writerow([wait["formation"], eve, vote.key.outlook, chance, int(has_succeeded)])
 
 
+def first_scores() -> list[dict[str, str]]:
+    """Return the outlook, the chance and the result of each vote, as they were first scored."""
+    return [row for name in FIRST_SCORES for row in read_rows(name)]
+
+
 def render_first_score_claim() -> str:
     """Return the README's cell on the first scores."""
-    rows = [row for name in FIRST_SCORES.values() for row in read_rows(name)]
-    counts = Counter((row["outlook"], row["succeeded"]) for row in rows)
+    counts = Counter((row["outlook"], row["succeeded"]) for row in first_scores())
     secured = counts["secured", "1"] + counts["secured", "0"]
     blocked = counts["blocked", "1"] + counts["blocked", "0"]
     return (
         f"{counts['secured', '1']} of {secured} that it called secured passed, and "
         f"{counts['blocked', '0']} of {blocked} that it called blocked failed; "
-        "those who recorded the pledges knew the results."
+        "the language models that recorded the pledges knew the results."
     )
 
 
-def render_first_score(version: str) -> list[str]:
-    """Return the manual's lines on a ``version``'s first score, beside that of the older votes."""
-    rows, older = read_rows(FIRST_SCORES[version]), track_record()["votes"]["samples"]["eve"]
-    outcomes = [row["succeeded"] == "1" for row in rows]
+def render_first_score() -> list[str]:
+    """Return the manual's lines on the votes that were scored before any tuning."""
+    rows = first_scores()
     counts = Counter((row["outlook"], row["succeeded"]) for row in rows)
     lines = [
-        f"## An unseen test: the waits added in version {version}",
+        f"These {len(rows)} votes were scored once, before they were used in development.",
+        "A *blocked* vote cannot pass, a *secured* one has enough pledges, and an *open* one",
+        "depends on members who have not declared a position.",
         "",
-        f"These {len(rows)} evenings were scored once, before the verdicts were repaired or the",
-        "forecast refitted. Those who recorded the pledges knew the results, but used only what",
-        "had been said before.",
-        "",
-        "| The vote was | it succeeded | it failed |",
+        "| The vote was called | it passed | it failed |",
         "|---|---:|---:|",
     ]
     for outlook in VERDICT_CHANCES:
         lines.append(f"| {outlook} | {counts[outlook, '1']} | {counts[outlook, '0']} |")
+
+    misses = []
     for row in rows:
         if (row["outlook"], row["succeeded"]) in MISSES:
-            title = load_formation(row["formation"]).file.title
-            lines += ["", f"A miss: **{title}**, called {row['outlook']} on {row['eve']}."]
-    new = {
-        "model": brier([float(row["chance"]) for row in rows], outcomes),
-        "verdict": brier([VERDICT_CHANCES[row["outlook"]] for row in rows], outcomes),
-        "base_rate": brier([fmean(outcomes)] * len(rows), outcomes),
-    }
-    labels = (
-        "The chance of the next vote",
-        "The verdict alone",
-        "One chance for all, in hindsight",
-    )
-    lines += ["", f"| Brier score; lower is better | new | {older['n']} older |", "|---|---:|---:|"]
-    for label, (method, score) in zip(labels, new.items(), strict=True):
-        lines.append(f"| {label} | {score:.3f} | {older[method]:.3f} |")
-    return lines
+            misses.append(name_evening(row["formation"], row["eve"]))
+    outcomes = [row["succeeded"] == "1" for row in rows]
+    model = brier([float(row["chance"]) for row in rows], outcomes)
+    verdict = brier([VERDICT_CHANCES[row["outlook"]] for row in rows], outcomes)
+    base_rate = brier([fmean(outcomes)] * len(rows), outcomes)
+    return [
+        *lines,
+        "",
+        f"The misses were {join_list(misses)}.",
+        f"The forecast's chances for these votes had a Brier score of {model:.3f}.",
+        "That is their mean squared error, so lower is better.",
+        f"The verdict alone scored {verdict:.3f}, and one chance for all votes {base_rate:.3f}.",
+    ]
+
+
+def name_evening(formation_id: str, day: str) -> str:
+    """Return the place and the day of an evening, such as "Ukraine (2007-12-10)"."""
+    return f"{load_formation(formation_id).polity.name} ({day})"
 
 
 def main() -> None:

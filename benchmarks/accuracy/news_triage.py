@@ -5,12 +5,12 @@ Wikipedia's Current events as plain text, a file for each day. ``news_labels.csv
 of each relevant item, by its index in the day's list; an item that it does not list is irrelevant,
 and one without a polity is borderline and not scored. A language model made the labels.
 
-In the labels made for version 2.1, ``crisis`` marks a fall, coup, death, removal or dissolution.
+``crisis`` marks a fall, coup, death, removal or dissolution; not every month has that label.
 
 Without an option, each quarter of the ``TRAINING`` months is scored with weights from the others.
 ``--fit`` writes the weights from all. ``--test`` scores the packaged weights on twelve other
 months, drawn by lot, and on ``news_headlines.csv``, which a language model invented without seeing
-the method. Never tune on these. The other labelled months were earlier tests, and have been read.
+the method. Never tune on these. The other labelled months were in view during development.
 """
 
 import argparse

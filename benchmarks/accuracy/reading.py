@@ -2,8 +2,9 @@
 
     python benchmarks/accuracy/reading.py [--wrong]
 
-The reports in ``reports/`` are short and in our own words. The weights were set on ``tuning.yaml``
-and never on ``kept_apart.yaml``; ``--wrong`` lists the misses in the former.
+The reports in ``reports/`` are short, and written and labelled by a language model.
+The weights were set on ``tuning.yaml``, and never on ``kept_apart.yaml``.
+``--wrong`` lists the misses in the former.
 """
 
 import sys

@@ -15,7 +15,7 @@ strangers
     A row joins two parties of 3 % or more that shared no cabinet, support, talks or bloc before the
     day or in the ten years after. Only the first five rows count.
 
-The rows are read from the public table, so that an older version can be scored in the same way.
+The rows are read from the public table, so that any checkout can be scored in the same way.
 """
 
 import argparse

@@ -7,9 +7,9 @@ over those that differ. A set of commitments counts as *taken* if the outcome co
 of them; that is judged here, without ``analysis``. Only evenings on which some but not all minimal
 correction sets were taken can tell a good ranking from a bad one, so only these are scored. The
 costs of routes were chosen with these evenings in view: the figures are not out of sample.
-The 38 evenings that version 1.0 picked are fixed; those that a later record adds are told apart.
+The 38 evenings of ``scored_cases.csv`` are fixed; any others are reported apart.
 
-``benchmarks/accuracy/formation_outcomes.csv`` is our own coding of the outcomes:
+``benchmarks/accuracy/formation_outcomes.csv`` has the outcomes, which are model-labelled:
 
 formation, day
     The formation, and the day on which it was decided.
@@ -371,7 +371,7 @@ def main() -> None:
     if cases:
         report([*map(fixed_evening, cases)])
     if later:
-        print("\nEvenings that have come since version 1.0:")
+        print("\nEvenings outside the fixed sample:")
         report(later)
 
 

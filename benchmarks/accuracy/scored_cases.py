@@ -1,4 +1,7 @@
-"""The evenings on which version 1.0 was scored. Floors hold on these; later ones are told apart."""
+"""The fixed sample of evenings, on which the tests hold each score to a floor.
+
+The costs of routes and the chances of the next vote were set with these evenings in view.
+"""
 
 import csv
 from pathlib import Path
@@ -16,6 +19,6 @@ class Case(NamedTuple):
 
 
 def fixed_cases(score: Literal["route", "verdict"]) -> list[Case]:
-    """Return the cases of one score, as commit 970b265 chose them."""
+    """Return the cases of one score."""
     with CASES.open(encoding="utf-8", newline="") as file:
         return [Case(*case) for kind, *case in csv.reader(file) if kind == score]

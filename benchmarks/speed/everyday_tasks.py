@@ -3,8 +3,8 @@
     git worktree add ../old 2f6bd10d
     python benchmarks/speed/everyday_tasks.py ../old [TASK …]
 
-The figure is new over old; both run at once on one core. The aims are against that commit, which is
-version 2.1. ``install`` clones both checkouts, so it measures their last commits. ``slow`` takes
+The figure is new over old; both run at once on one core. The aims are against that commit.
+``install`` clones both checkouts, so it measures their last commits. ``slow`` takes
 half an hour, and runs only if it is named.
 """
 

@@ -1,7 +1,7 @@
 """Turning points: what stood in the way on the eve, and who could unblock it, as the newspapers of the day had it.
 
 Each expectation is certain from what was printed at the time or from a sum of seats that a reader can do; the source is
-named above it. ``test_verdicts_by_hand`` has the days that were worked out by hand in full.
+named above it. ``test_verdicts_by_hand`` has the days that were worked out in full.
 """
 
 from functools import cache

@@ -131,7 +131,7 @@ def test_iraqs_procedure_is_told_rightly() -> None:
 
 
 def short_stories(situation: fm.Situation) -> list[list[str]]:
-    """Return stories that skip steps, which a scenario of version 2.1 mostly refused."""
+    """Return stories that skip steps of the procedure."""
     head, chamber = situation.name(situation.government.head), situation.composition()
     outside = [party for party in chamber.parties if not situation.side_of(party)]
     parties = [situation.name(key) for key in outside if not situation.parties[key].independents]

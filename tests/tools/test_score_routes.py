@@ -56,5 +56,5 @@ def test_the_stricter_rank_needs_the_winner_as_leader() -> None:
 def test_the_route_of_history_ranks_no_worse_than_its_floors() -> None:
     ranks = [fixed_evening(case).rank() for case in fixed_cases("route")]
     assert len(ranks) == 38
-    assert ranks.count(1) >= 23  # by cost alone; with rules of plausibility it was 28
+    assert ranks.count(1) >= 23
     assert sum(rank in (1, 2, 3) for rank in ranks) >= 33

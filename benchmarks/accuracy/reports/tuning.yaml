@@ -1,4 +1,4 @@
-# Short news reports in our own words, to measure a reader by. A reader may be tuned on these.
+# Short news reports, written and labelled by a language model, to measure a reader by. A reader may be tuned on these.
 # What they report is on record in the formation named; colour around it is made up, so nothing here is a source.
 # `day` is the day on which a report was written.
 # A report without a formation is about none of the library.

@@ -53,7 +53,7 @@ TABLES = [
     # a majority of votes and a minority of seats (Miller 2015; D'Hondt: own computation)
     ([503, 304, 193], 35, "sainte-lague", (17, 11, 7)),
     ([503, 304, 193], 35, "dhondt", (18, 11, 6)),
-    # four methods, four answers (own computation, by hand)
+    # four methods, four answers (worked out separately, not from a publication)
     ([99_000, 43_000, 23_000, 20_000], 6, "dhondt", (4, 1, 1, 0)),
     ([99_000, 43_000, 23_000, 20_000], 6, "sainte-lague", (3, 1, 1, 1)),
     ([99_000, 43_000, 23_000, 20_000], 6, "modified-1.4", (3, 2, 1, 0)),

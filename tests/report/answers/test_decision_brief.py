@@ -1,4 +1,4 @@
-"""Reports on the votes between elections. The figures are worked by hand from the seats."""
+"""Reports on the votes between elections. The figures follow from the seats."""
 
 import json
 from typing import Any

@@ -259,7 +259,7 @@ def plain_data(value: Any, places: dict[EvidenceItem, int] | None = None) -> Any
     if isinstance(value, EvidenceItem) and places is not None:
         return places.setdefault(value, len(places))
     if isinstance(value, FindingItem):
-        places = None  # since version 1, a finding has its evidence in full
+        places = None  # a finding has its evidence in full, so that it can be read alone
     if is_dataclass(value):
         names = sorted((part.name for part in fields(value)), key=lambda name: name != "type")
         published = (name for name in names if name not in UNPUBLISHED)
