@@ -28,6 +28,7 @@ from formateur.record.model.polls import Poll
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # the workers are the parallelism
 
 from backtest.aggregation import round_floats, summarize
+from backtest.earlier_model import score_earlier_days, summarize_earlier_days
 from backtest.fitting import VINTAGES, fit_vintage
 from backtest.observations import tested_polities
 from backtest.poll_scoring import Result, score_polls, summarize_polls
@@ -114,6 +115,8 @@ def backtest(
     jobs = [(polity, vintages) for polity in tested_polities()]
     record = json.loads(TRACK_RECORD_FILE.read_text("utf-8"))
     record |= summarize(merged(runner.map(score_polity, jobs)))
+    earlier = [*chain(*runner.map(score_earlier_days, jobs))]
+    record["earlier_model"] = round_floats(summarize_earlier_days(earlier))
     record["month"] = round_floats(summarize_waits(waits, vintages))
     if polls:
         jobs = [(name, polls[name], held, vintages) for name, held in read_results().items()]
@@ -147,6 +150,9 @@ def measures(record: dict) -> Iterator[tuple[str, int, float, float, float]]:
         scores = record["cabinets"][sample]
         for name, aim in aims.items():
             yield f"cabinets {sample}: {name}", scores["n"], scores["scores"]["model"][name], *aim
+    for sample, most in (("random_weeks", 0.9), ("polling_days", 1)):
+        scores = record["earlier_model"][sample]
+        yield f"cabinets {sample}: brier / version 2.0", scores["n"], scores["ratio"], 0, most
     scores = record["month"]["samples"]["tested_countries"]
     yield "within 30 days: brier / base rate", scores["n"], scores["ratio"], 0, 1
     yield "survival: c_index", record["survival"]["n"], record["survival"]["c_index"], 0.67, 1

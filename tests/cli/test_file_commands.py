@@ -559,7 +559,7 @@ def test_a_table_marks_what_comes_from_an_overlay(capsys: Captured) -> None:
         "json",
     ]
     assert run([*arguments, "--overlay", "mine.yaml"]) == 0
-    table, _authorship = json.loads(capsys.readouterr().out)["sections"]
+    (table,) = json.loads(capsys.readouterr().out)["sections"]
     assert [row["commitment"] for row in table["rows"] if row["overlay"] == "mine"] == [
         "siyada-stays-away-president"
     ]

@@ -278,6 +278,7 @@ report_columns:
   forecast --track-record, calibration_survival: [forecast, high, low, n, observed]
   forecast --track-record, chain: [auc, baseline, brier, calibration_gap, days, first, incumbents_brier, leader, log_score, minority, n, since, top_five]
   forecast --track-record, countries: [baseline, brier, cabinets, in_80, in_95, model, n, no_floor, polity, where, wins]
+  forecast --track-record, earlier_model: [baseline, brier, earlier, forecasts, high, low, n, ratio, ratio_range, sample]
   forecast --track-record, lists: [baseline, brier, cabinets, days, in_80, in_95, method, model, n, no_floor, wins]
   forecast --track-record, losses: [baseline, brier, days, election, model, no_floor, polity, where]
   forecast --track-record, misses: [brier, cabinet, day, favorite, favorite_chance, polity, rank, where]

@@ -15,7 +15,6 @@ from formateur.report.document.codebook import AUTHORSHIP, MEANING_OF_CHECKED
 from formateur.storage.files import load_period
 from formateur.storage.publication import record_archive
 from formateur.web.views.about import llms_text, method_page
-from helpers.command_line import printed
 
 ROOT = Path(__file__).parents[2]
 
@@ -54,13 +53,6 @@ def test_the_method_page_has_the_statement_and_explains_checked() -> None:
 def test_the_package_of_a_formation_has_the_statement(tmp_path: Path) -> None:
     export([load_period("germany-2025")], tmp_path)
     assert_package_names_its_makers(tmp_path)
-
-
-@pytest.mark.parametrize("output_format", ["text", "md", "json"])
-@pytest.mark.parametrize("day", ["", "--date 2025-05-06"])
-def test_a_printed_export_has_the_statement(output_format: str, day: str) -> None:
-    output = printed(f"export germany-2025 --table parties --format {output_format} {day}")
-    assert AUTHORSHIP in in_one_line(output)
 
 
 @pytest.mark.costly

@@ -116,7 +116,7 @@ def test_deleting_what_became_known_later_changes_nothing(day: str) -> None:
 
 def test_all_as_json_has_a_section_for_each_table() -> None:
     result = json.loads(situation_report(formation().on("2022-02-06")).render("json"))
-    assert [table["topic"] for table in result["sections"]] == [*KINDS, "notes"]
+    assert [table["topic"] for table in result["sections"]] == [*KINDS]
     with pytest.raises(UnknownNameError, match="did you mean 'parties'"):
         situation_report(formation().on("2022-02-06"), "partys")
 

@@ -23,12 +23,11 @@ from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry
 from formateur.record.polity import Period, Polity, Situation, named_period
 from formateur.record.replay.builder import StateBuilder
-from formateur.report.document.codebook import AUTHORSHIP, columns_of, load_codebook
+from formateur.report.document.codebook import columns_of, load_codebook
 from formateur.report.document.evidence import Evidence, is_any_unchecked
 from formateur.report.document.markdown import escape_markdown
-from formateur.report.document.messages import plain_note
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Passage, Row, Table
+from formateur.report.document.sections import Row, Table
 from formateur.report.document.tables import build_table
 from formateur.report.listings.formations import GOVERNMENT, formation_waits
 from formateur.report.listings.replay import ballot_row
@@ -448,7 +447,7 @@ def situation_report(situation: Situation, what: str = "all") -> Report:
     wanted = KINDS if what == "all" else {what: KINDS[what]}
     sections = (_table(name, kind.rows(situation), kind.shown) for name, kind in wanted.items())
     place = situation.polity.id
-    return Report("export", dateline(situation), (*sections, _authorship()), place, situation.day)
+    return Report("export", dateline(situation), tuple(sections), place, situation.day)
 
 
 def _table(name: str, rows: Iterable[Row], shown: str) -> Table:
@@ -574,12 +573,7 @@ def record_report(periods: Sequence[Period], what: str = "all") -> Report:
     joined = _join_tables(periods)
     wanted = joined if what == "all" else {what: joined[what]}
     title = join_list(period.file.title for period in periods)
-    return Report("export", title, (*wanted.values(), _authorship()))
-
-
-def _authorship() -> Passage:
-    """Return the closing note of a printed export, which has no codebook to say who made it."""
-    return Passage("notes", "", (plain_note(AUTHORSHIP),))
+    return Report("export", title, tuple(wanted.values()))
 
 
 def _join_tables(periods: Iterable[Period]) -> dict[str, Table]:

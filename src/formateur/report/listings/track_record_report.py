@@ -113,6 +113,8 @@ def _sections() -> Iterator[Section]:
     )
     yield _table("cabinets", [*_cabinet_rows(cabinets)], fields)
     yield Passage("limits", phrase("track-heading", topic="limits"), tuple(_limits(record)))
+    earlier = _comparison_rows("sample", record["earlier_model"], "earlier")
+    yield Table("", earlier, {}, topic="earlier_model")
     yield _table("misses", [*map(_miss_row, record["misses"])], ("where", "favorite", "cabinet"))
     fields = ("days", "n", "method", "in_80", "in_95", "majority_brier", "threshold_brier")
     yield _table("polls", [*_poll_rows(polls["horizons"])], fields)
@@ -142,13 +144,18 @@ def _sections() -> Iterator[Section]:
 
 def _comparison(topic: str, label: str, samples: Mapping[str, Row]) -> Table:
     """Return Brier scores beside the base rate's; the column ``label`` names each sample."""
-    rows = []
+    rows = _comparison_rows(label, samples, "base_rate")
+    return _table(topic, rows, (label, "n", "forecasts", "brier", "base_rate", "ratio_range"))
+
+
+def _comparison_rows(label: str, samples: Mapping[str, Row], baseline: str) -> list[Row]:
+    rows: list[Row] = []
     for name, scores in samples.items():
         ratio = f"{scores['ratio']:.2f}"
         if scores["n"] >= FEWEST_FOR_INTERVAL:
             ratio += f" ({scores['low']:.2f}\N{EN DASH}{scores['high']:.2f})"
-        rows.append({label: name, **scores, "base_rate": scores["baseline"], "ratio_range": ratio})
-    return _table(topic, rows, (label, "n", "forecasts", "brier", "base_rate", "ratio_range"))
+        rows.append({label: name, **scores, baseline: scores["baseline"], "ratio_range": ratio})
+    return rows
 
 
 def _limits(record: Mapping[str, Any]) -> Iterator[Sentence]:

@@ -31,6 +31,8 @@ def track_record_page() -> str:
     report = track_record_report()
     typesetter, tables, plots = Typesetter(report), [], []
     for table in report.find(Table):
+        if not table.columns:  # only for programs
+            continue
         cells = typesetter.cells(table)
         if table.topic.startswith("calibration_"):
             plots.append(_plot(table, cells))
