@@ -131,7 +131,7 @@ def render_page(evenings: list[Evening]) -> str:
         "## Independent trials",
         "",
         "In each trial a language model chose its cases, and then graded the results, so all these",
-        "figures are model-labelled. Each is the first count of the latest trial of its kind.",
+        "figures are model-labelled. Each is from the latest trial of its kind, before any fix.",
         "Many of the faults were fixed afterwards, but the effect of that is unmeasured.",
         "",
         *render_trials("trial"),
@@ -164,7 +164,10 @@ def render_votes(evenings: list[Evening]) -> list[str]:
 
     blocked = Counter(evening.formation for evening in evenings if evening.verdict == "cannot")
     in_deadlocks = sum(number for _, number in blocked.most_common(2))
-    lines += ["", f"Two deadlocks supply {in_deadlocks} votes of the first row."]
+    lines += [
+        "",
+        f"The first row flatters: {in_deadlocks} of its votes are from two deadlocks.",
+    ]
     misses = [name_evening(item.formation, item.day) for item in evenings if item.is_miss]
     if misses:
         lines.append(f"The verdict was wrong in {join_list(misses)}.")
@@ -173,8 +176,9 @@ def render_votes(evenings: list[Evening]) -> list[str]:
 
 def _describe_open_votes(evenings: list[Evening]) -> str:
     """Say how the verdict "can" depends on the share of the undeclared that is needed."""
-    few = [evening.won for evening in evenings if 0 < evening.needed <= HALF]
-    many = [evening.won for evening in evenings if evening.needed > HALF]
+    undecided = [evening for evening in evenings if evening.verdict == "can"]
+    few = [evening.won for evening in undecided if evening.needed <= HALF]
+    many = [evening.won for evening in undecided if evening.needed > HALF]
     return (
         f"Where at most half of the undeclared members were needed, {sum(few)} of {len(few)} "
         f"votes passed; where more were needed, {sum(many)} of {len(many)}."
@@ -217,8 +221,9 @@ def render_claims() -> str:
         "Entries in the browser (model-labelled)": trials["Entries in the browser"],
         "The next day's vote, in followed formations": render_first_score_claim(),
         "The next cabinet": (
-            f"In {cabinets['n']} formations, each forecast from earlier years, its favourite came "
-            f'in {model["first"]:.0%}; "the incumbents stay" in {incumbents["first"]:.0%}. '
+            f"Its favourite took office in {model['first']:.0%} of {cabinets['n']} formations, "
+            "with a model fitted on earlier years. Guessing that the old cabinet stays was "
+            f"right in {incumbents['first']:.0%}. "
             f"**Betting prices beat it**: their Brier score is {betting.prices:.2f} against its "
             f"{betting.model:.2f} (lower is better), on {len(betting.answers)} questions that were "
             "no random sample."
@@ -237,8 +242,9 @@ def render_unchecked() -> str:
     latest = fm.world_table("countries").rows
     return (
         f"Of the record's {events:,} events, {unchecked / events:.0%} are wholly or partly "
-        "unchecked, or have no source. So are the latest leader, parties or seats of "
-        f"{sum(row['unchecked'] for row in latest)} of {len(latest)} polities."
+        "unchecked, or have no source. In "
+        f"{sum(row['unchecked'] for row in latest)} of its {len(latest)} countries and regions, "
+        "an unchecked fact is among the latest leader, cabinet parties and seats."
     )
 
 

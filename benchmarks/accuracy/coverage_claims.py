@@ -37,8 +37,9 @@ def render_waits() -> str:
             waits.append(wait)
     followed = sum(wait.formation in fm.library_formations() for wait in waits)
     return (
-        f"Its formations include {followed} of the {len(waits)} waits of {LONG_WAIT_DAYS} days or "
-        f"more after a hung election that ParlGov has from {SINCE_YEAR} to June 2023."
+        f"From {SINCE_YEAR} to June 2023, ParlGov has {len(waits)} elections that gave no party a "
+        f"majority and were followed by a wait of {LONG_WAIT_DAYS} days or more. "
+        f"The record has {followed} of these waits day by day."
     )
 
 
@@ -51,8 +52,8 @@ def render_coverage() -> str:
     return (
         f"Formateur knows who has led {len(rows)} countries: {leaders[1950]} of them since 1950 or "
         f"earlier, and {leaders[1995]} since at least 1995. It has a parliament's seats for "
-        f"{seats[MAXYEAR]} countries; they begin by 1950 in {seats[1950]}, by 2000 in "
-        f"{seats[2000]}, and by 2023 in {seats[2023]}. "
+        f"{seats[MAXYEAR]} countries. The seats go back to 2023 or earlier in {seats[2023]} "
+        f"of them, to 2000 in {seats[2000]}, and to 1950 in {seats[1950]}. "
         f"It also covers {len(every) - len(rows) - 1} regions and the EU.\n"
         f"{render_waits()} `formateur list --coverage` gives each country's years.\n"
     )

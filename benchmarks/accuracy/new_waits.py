@@ -73,9 +73,9 @@ def render_first_score_claim() -> str:
     secured = counts["secured", "1"] + counts["secured", "0"]
     blocked = counts["blocked", "1"] + counts["blocked", "0"]
     return (
-        f"{counts['secured', '1']} of {secured} that it called secured passed, and "
-        f"{counts['blocked', '0']} of {blocked} that it called blocked failed; "
-        "the language models that recorded the pledges knew the results."
+        f"Of {secured} votes that it said had enough pledges, {counts['secured', '1']} passed. "
+        f"Of {blocked} that it said could not pass, {counts['blocked', '0']} failed. "
+        "The language models that recorded the pledges knew the results."
     )
 
 
@@ -84,9 +84,9 @@ def render_first_score() -> list[str]:
     rows = first_scores()
     counts = Counter((row["outlook"], row["succeeded"]) for row in rows)
     lines = [
-        f"These {len(rows)} votes were scored once, before they were used in development.",
-        "A *blocked* vote cannot pass, a *secured* one has enough pledges, and an *open* one",
-        "depends on members who have not declared a position.",
+        f"The first table has {len(rows)} votes that were scored before any use in development.",
+        "*Blocked* is the verdict that a vote cannot pass, and *secured* that it has enough",
+        "pledges. An *open* vote depends on members who have not declared a position.",
         "",
         "| The vote was called | it passed | it failed |",
         "|---|---:|---:|",
@@ -108,7 +108,8 @@ def render_first_score() -> list[str]:
         f"The misses were {join_list(misses)}.",
         f"The forecast's chances for these votes had a Brier score of {model:.3f}.",
         "That is their mean squared error, so lower is better.",
-        f"The verdict alone scored {verdict:.3f}, and one chance for all votes {base_rate:.3f}.",
+        f"A fixed chance for each verdict scored {verdict:.3f}.",
+        f"Giving every vote the same chance scored {base_rate:.3f}.",
     ]
 
 
