@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 from zlib import crc32
 
 import formateur as fm
-from formateur.editing.conversion import OverlayConverter
 from formateur.errors import FormateurError
+from formateur.migrations.sentences import OverlayConverter
 from formateur.record.derived.completeness import set_after_gap
 from formateur.record.events import Act, GovernmentChange, HeldBallot
 from formateur.record.model.event import Entry, Event

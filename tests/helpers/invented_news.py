@@ -10,7 +10,7 @@ from pathlib import Path
 from shutil import copytree, ignore_patterns
 from typing import Any
 
-from formateur.editing.conversion import convert_document
+from formateur.migrations.sentences import convert_document
 from formateur.record.catalog.library import HISTORY_FILE, POLITY_FILE, formation_files, read_data
 from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
 from helpers.past_record import add_events, past_record, set_as_of

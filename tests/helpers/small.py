@@ -10,7 +10,7 @@ from typing import Any
 import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
-from formateur.editing.conversion import convert_document
+from formateur.migrations.sentences import convert_document
 from formateur.record.model.schema import FORMAT, PeriodFile
 from formateur.record.polity import Period, Situation
 from formateur.storage.documents import build_formation

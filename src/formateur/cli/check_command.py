@@ -138,8 +138,8 @@ def _fix(named: list[Path], *, library: bool) -> None:
 
 def _convert(paths: list[Path]) -> list[Path]:
     """Convert the sentences in files, or in the user's folder; return the files that failed."""
-    from formateur.editing.conversion import convert_file, files_with_sentences
     from formateur.errors import RecordError
+    from formateur.migrations.sentences import convert_file, files_with_sentences
     from formateur.record.catalog.library import user_folder
 
     files = files_with_sentences(paths)

@@ -7,7 +7,7 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.conversion import convert_document
+from formateur.migrations.sentences import convert_document
 from formateur.record.catalog.library import user_record
 from formateur.storage.formats.yaml_reader import parse_yaml
 from helpers.past_record import add_events, cut_polity

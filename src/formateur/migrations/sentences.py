@@ -23,6 +23,7 @@ from typing import Any
 
 from formateur.editing.file_entries import merge_extra_keys
 from formateur.errors import Problem, RecordError, SentenceError
+from formateur.migrations.sentence_layout import replace_sentences
 from formateur.record.catalog.library import (
     POLITY_FILE,
     formation_files,
@@ -40,7 +41,6 @@ from formateur.storage.event_data import add_event_defaults, unique_name, valida
 from formateur.storage.file_checks import base_of_overlay
 from formateur.storage.files import load_unchecked
 from formateur.storage.formats.atomic_write import has_content, save, save_new
-from formateur.storage.formats.sentence_layout import replace_sentences
 from formateur.storage.formats.versions import sentence_keys
 from formateur.storage.formats.yaml_edit import add_to_section
 from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
