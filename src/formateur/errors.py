@@ -272,9 +272,16 @@ class BrokenFileWarning(UserWarning):
     """A user's file is left out of an answer, because it cannot be read."""
 
 
+class ConversionNotice(UserWarning):
+    """A write has converted a file of an earlier version, and has kept a backup."""
+
+
 @contextmanager
-def redirect_warnings(show: Callable[[str], None]) -> Iterator[None]:
-    """Pass the text of each `BrokenFileWarning` to ``show``, once; others stay as they are.
+def redirect_warnings(
+    show: Callable[[str], None],
+    categories: tuple[type[Warning], ...] = (BrokenFileWarning, ConversionNotice),
+) -> Iterator[None]:
+    """Pass the text of each warning of some ``categories`` to ``show``, once; others stay.
 
     Examples
     --------
@@ -285,13 +292,15 @@ def redirect_warnings(show: Callable[[str], None]) -> Iterator[None]:
     show_other, shown = warnings.showwarning, set[str]()
 
     def show_warning(message: Warning | str, *details: Any, **options: Any) -> None:
-        if not isinstance(message, BrokenFileWarning):
+        if not isinstance(message, categories):
             show_other(message, *details, **options)
         elif str(message) not in shown:
             shown.add(str(message))
             show(str(message))
 
-    with warnings.catch_warnings(action="always", category=BrokenFileWarning):
+    with warnings.catch_warnings():
+        for category in categories:
+            warnings.simplefilter("always", category)
         warnings.showwarning = show_warning
         yield
 

@@ -709,13 +709,11 @@ def test_what_a_killed_export_left_behind_does_not_stop_the_next() -> None:
 @pytest.mark.parametrize(
     ("text", "remedy"),
     [
-        ("format: 1\noverlay: mine\n", "of Formateur 1.2"),
-        ("overlay: mine\ncase: iraq-2021\n", "of Formateur 1.2"),
         ("format: 3\noverlay: mine\n", "install a newer Formateur"),
         (f"format: {'9' * 5000}\noverlay: mine\n", "install a newer Formateur"),
         ("audit: mine\nformation: iraq-2021\n", "'formateur read'"),
     ],
-    ids=["format 1", "keys of format 1", "newer", "very many digits", "audit"],
+    ids=["newer", "very many digits", "audit"],
 )
 def test_a_file_that_this_version_does_not_read_is_left_alone(
     text: str, remedy: str, capsys: Captured

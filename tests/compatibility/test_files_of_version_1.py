@@ -1,18 +1,14 @@
 """Folders that 1.0 and 1.1 wrote, with `add`, `update` and `new`. Their news is partly invented."""
 
-import asyncio
 import json
 import shlex
 import shutil
 from pathlib import Path
 
-import httpx2
 import pytest
-from server_load import AUTHORIZATION, running
 
 import formateur as fm
 from formateur.cli import run
-from formateur.mcp import build_server
 from helpers.command_line import printed
 
 Captured = pytest.CaptureFixture[str]
@@ -40,8 +36,15 @@ def conversions() -> dict[str, dict[Path, bytes]]:
     return {}
 
 
-@pytest.fixture
-def converted(written: Path, version: str, conversions: dict[str, dict[Path, bytes]]) -> None:
+@pytest.fixture(params=["as written", "converted"])
+def opened(
+    request: pytest.FixtureRequest,
+    written: Path,
+    version: str,
+    conversions: dict[str, dict[Path, bytes]],
+) -> None:
+    if request.param == "as written":
+        return
     if version not in conversions:
         printed("check --fix")
         printed(f"check --fix {' '.join(map(str, Path().glob('*.yaml')))}")
@@ -51,40 +54,25 @@ def converted(written: Path, version: str, conversions: dict[str, dict[Path, byt
 
 
 @pytest.mark.parametrize(
-    ("command", "status"),
+    "command",
     [
-        ("brief Germany 2025-04-01", 0),
-        ("forecast Germany 2025-04-01", 0),
-        ("timeline germany-2025", 0),
-        ("check Germany", 1),
-        ("check italy-2022.yaml", 1),
-        ("brief italy-2022.yaml", 1),
-        ("add Germany '2025-04-01: Note: a walk' --source https://example.org --yes", 1),
+        "brief Germany 2025-04-01",
+        "forecast Germany 2025-04-01",
+        "timeline germany-2025",
+        "check Germany",
+        "check italy-2022.yaml",
+        "brief italy-2022.yaml",
     ],
 )
-def test_sentences_get_one_message_and_nothing_is_rewritten(
-    command: str, status: int, written: Path, capsys: Captured
+def test_sentences_are_read_without_a_word_and_nothing_is_rewritten(
+    command: str, written: Path, capsys: Captured
 ) -> None:
-    assert run(shlex.split(command)) == status
+    assert run(shlex.split(command)) == 0
     output = "".join(capsys.readouterr())
-    assert output.count("formateur check --fix") == 1
-    assert ("your events on Germany are left out" in output) == (status == 0)
+    assert "--fix" not in output
+    assert "are left out" not in output
     for path in written.rglob("*.*"):
         assert path.relative_to(written).read_bytes() == path.read_bytes()
-
-
-@pytest.mark.costly
-def test_an_assistant_and_a_page_are_told_what_is_left_out(written: Path) -> None:
-    question = {"place": "Germany", "day": "2025-04-01"}
-    result = asyncio.run(build_server(None).call_tool("brief", question))
-    assert "check --fix" in result.content[-1].text
-    with running(Path.cwd()) as address:
-        page = httpx2.get(
-            f"{address}germany-2025-04-01.html", headers=AUTHORIZATION, timeout=60, trust_env=False
-        )
-    assert page.status_code == 200
-    assert "check --fix" in page.text
-    assert "leaves out your events" in page.text
 
 
 @pytest.mark.parametrize(
@@ -97,7 +85,7 @@ def test_an_assistant_and_a_page_are_told_what_is_left_out(written: Path) -> Non
 )
 @pytest.mark.costly
 def test_each_event_is_kept_or_paired_with_the_librarys(
-    place: str, statuses: list[str], converted: None
+    place: str, statuses: list[str], opened: None
 ) -> None:
     sections = json.loads(printed(f"check {place} --format json"))["sections"]
     rows = next(section["rows"] for section in sections if section["type"] == "table")
@@ -106,21 +94,19 @@ def test_each_event_is_kept_or_paired_with_the_librarys(
 
 @pytest.mark.parametrize("day", ["2019-09-03", "2019-09-05"])
 @pytest.mark.costly
-def test_a_defection_that_the_library_has_counted_since_counts_once(
-    day: str, converted: None
-) -> None:
+def test_a_defection_that_the_library_has_counted_since_counts_once(day: str, opened: None) -> None:
     assert fm.load("Britain").on(day).composition().parties["con"] == 289
 
 
 @BOTH
 @pytest.mark.costly
-def test_a_poll_still_counts(converted: None) -> None:
+def test_a_poll_still_counts(opened: None) -> None:
     assert "23%" in printed("forecast Finland 2023-03-25")
 
 
 @pytest.mark.parametrize(("version", "at_most"), [("1.0", 175 - 63), ("1.1", 157)])
 @pytest.mark.costly
-def test_an_overlay_still_counts(at_most: int, converted: None) -> None:
+def test_an_overlay_still_counts(at_most: int, opened: None) -> None:
     assert f"at most {at_most}" in printed("brief Iraq 2022-02-06 --overlay my-iraq.yaml")
 
 
@@ -129,5 +115,5 @@ def test_an_overlay_still_counts(at_most: int, converted: None) -> None:
     ("version", "file"), [("1.0", "italy-2022.yaml"), ("1.1", "austria-2019.yaml")]
 )
 @pytest.mark.costly
-def test_a_formation_of_ones_own_still_answers(command: str, file: str, converted: None) -> None:
+def test_a_formation_of_ones_own_still_answers(command: str, file: str, opened: None) -> None:
     assert run([command, file]) == 0

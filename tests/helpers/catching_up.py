@@ -15,7 +15,7 @@ from zlib import crc32
 
 import formateur as fm
 from formateur.errors import FormateurError
-from formateur.migrations.sentences import OverlayConverter
+from formateur.migrations.sentences import convert_overlay
 from formateur.record.derived.completeness import set_after_gap
 from formateur.record.events import Act, GovernmentChange, HeldBallot
 from formateur.record.model.event import Entry, Event
@@ -68,9 +68,7 @@ def with_own(library: fm.Polity, events: Iterable[Data], seen: date) -> fm.Polit
     data = {"format": "2", "overlay": "own", "polity": library.id, "events": items}
     document = Document("own.yaml", "", data)
     if sentence_keys(document):
-        document = parse_yaml(
-            OverlayConverter(library, [parse_yaml(to_flow_yaml(data))]).run().text()
-        )
+        document = convert_overlay(parse_yaml(to_flow_yaml(data)), library, [])
     return merge(library, [document])
 
 

@@ -10,9 +10,9 @@ from pathlib import Path
 from shutil import copytree, ignore_patterns
 from typing import Any
 
-from formateur.migrations.sentences import convert_document
 from formateur.record.catalog.library import HISTORY_FILE, POLITY_FILE, formation_files, read_data
 from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
+from formateur.storage.old_files import upgrade
 from helpers.past_record import add_events, past_record, set_as_of
 
 SOURCE = "https://example.org/report"
@@ -100,7 +100,7 @@ def newer_record(parent: Path) -> Path:
             if "until" not in read_data(path, before="events"):
                 add_events(path, *news.get("FOLLOWED", ()))
                 set_as_of(path, ends)
-                path.write_text(convert_document(read_yaml(path)), "utf-8")
+                path.write_text(upgrade(read_yaml(path)).text, "utf-8")
     return record
 
 

@@ -10,13 +10,13 @@ from typing import Any
 import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
-from formateur.migrations.sentences import convert_document
 from formateur.record.model.schema import FORMAT, PeriodFile
 from formateur.record.polity import Period, Situation
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_period
 from formateur.storage.formats.yaml_edit import append_events, to_flow_yaml, to_yaml_line
 from formateur.storage.formats.yaml_reader import parse_yaml
+from formateur.storage.old_files import upgrade
 from formateur.voting.references import find_references
 
 INVENTED = Path(__file__).parents[1] / "data" / "invented"
@@ -146,7 +146,7 @@ def as_own_file(name: str, formation: Period) -> str:
 
 def with_keys(text: str, name: str = "(text)") -> str:
     """Return the text of the file ``name`` as `check --fix` would leave it."""
-    return convert_document(parse_yaml(text, name))
+    return upgrade(parse_yaml(text, name)).text
 
 
 def write_own_file(place: str, day: str) -> Path:

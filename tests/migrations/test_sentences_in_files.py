@@ -1,4 +1,4 @@
-"""`check --fix` turns the sentences of a file into keys, and loses nothing."""
+"""The sentences of a file become keys, in memory or with `check --fix`, and nothing is lost."""
 
 from datetime import date
 from pathlib import Path
@@ -7,9 +7,11 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.migrations.sentences import convert_document
+from formateur.errors import BrokenFileWarning
 from formateur.record.catalog.library import user_record
+from formateur.record.model.yaml_document import Document
 from formateur.storage.formats.yaml_reader import parse_yaml
+from formateur.storage.old_files import upgrade
 from helpers.past_record import add_events, cut_polity
 
 Captured = pytest.CaptureFixture[str]
@@ -36,6 +38,10 @@ def written(text: str, path: str | Path = "mine.yaml") -> Path:
     Path(path).parent.mkdir(parents=True, exist_ok=True)
     Path(path).write_bytes(text.encode())
     return Path(path)
+
+
+def convert_document(document: Document) -> str:
+    return upgrade(document).text
 
 
 def test_comments_and_ids_stay_where_they_were() -> None:
@@ -102,15 +108,15 @@ events:
     assert lifts["lifts"]["id"] == commits["commits"]["id"]
 
 
-def test_the_converter_warns_of_its_end_only_where_it_is_needed(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_converting_is_told_in_one_line_and_only_once(capsys: Captured) -> None:
     written(OVERLAY + LEAVES)
-    warnings = []
+    told = []
     for _ in range(2):
         assert run(["check", "--fix", "mine.yaml"]) == 0
-        warnings.append(capsys.readouterr().err.count("version 3.0 will no longer convert"))
-    assert warnings == [1, 0]
+        told.append(
+            [line for line in "".join(capsys.readouterr()).splitlines() if "conver" in line]
+        )
+    assert told == [["converted mine.yaml to the current format; backup: mine.yaml.bak"], []]
 
 
 def test_the_backup_has_the_old_bytes_and_is_never_overwritten() -> None:
@@ -213,3 +219,48 @@ def test_the_converted_files_are_checked_although_another_failed(capsys: Capture
     written("events: [", "bad.yaml")
     assert run(["check", "--fix", "bad.yaml", "good.yaml"]) == 1
     assert "good.yaml: no " in "".join(capsys.readouterr())
+
+
+def test_a_problem_is_reported_at_the_line_that_the_user_has_written() -> None:
+    events = f"events:\n- 2025-03-01: {TWO}\n  unchecked: true\n- 2025-03-02: 'Note: a'\n  sources: [lost]"
+    path = written(FORMATION + events)
+    with pytest.raises(fm.RecordError) as caught:
+        fm.load(path)
+    assert [problem.line for problem in caught.value.problems] == [
+        len((FORMATION + events).splitlines())
+    ]
+
+
+def test_a_pledge_that_has_lapsed_by_itself_may_still_be_ended() -> None:
+    events = """\
+events:
+  - {2025-03-01: The SPD will take no part in a government with the Greens., unchecked: true}
+  - {2025-03-02: "The SPD will act as one: the SPD and the Greens.", unchecked: true}
+  - {2025-03-02: The SPD's refusal to govern with the Greens ends., unchecked: true}
+"""
+    situation = fm.load(written(FORMATION + events)).on("2025-03-02")
+    assert [active.commitment.kind for active in situation.commitments.values()] == ["together"]
+
+
+def test_a_party_may_have_a_plus_in_its_name() -> None:
+    result = "A new house is elected (SPD 300, NA+ 30, AfD 300)."
+    text = f"{FORMATION.replace('Greens', 'NA+')}events:\n- 2025-06-01: {result}\n  unchecked: true"
+    (event,) = upgrade(parse_yaml(text)).data["events"]
+    assert event["election"]["seats"] == {"spd": "300", "gruene": "30", "afd": "300"}
+
+
+def test_a_sentence_that_the_record_now_contradicts_takes_no_other_event_away() -> None:
+    unfit = "  - 2025-06-01: The Greens no longer back Merz.\n    unchecked: true\n"
+    path = written(OVERLAY + LEAVES + unfit, user_record("germany"))
+    with pytest.warns(BrokenFileWarning, match="only as a remark: .*germany.yaml:6:"):
+        germany = fm.load("Germany")
+    assert [event.kind for event in germany.merged] == ["statement", "cabinet"]
+    assert path.read_text("utf-8") == OVERLAY + LEAVES + unfit
+
+
+@pytest.mark.costly
+def test_a_politys_folder_with_a_sentence_answers_as_it_is(tmp_path: Path) -> None:
+    folder = cut_polity("germany", date(2025, 3, 2), tmp_path)
+    add_events(folder / "2025.yaml", {date(2025, 3, 1): "The Greens will vote for Merz."})
+    assert "gruene-backs-merz" in fm.load(folder).on("2025-03-01").commitments
+    assert "The Greens will vote for Merz" in (folder / "2025.yaml").read_text("utf-8")

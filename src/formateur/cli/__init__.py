@@ -57,6 +57,7 @@ def run(argv: Sequence[str]) -> int:
     _replace_closed_streams()
     from formateur.cli.commands import create_app
     from formateur.errors import (
+        ConversionNotice,
         FormateurError,
         NoFormationError,
         ProcedureError,
@@ -74,7 +75,7 @@ def run(argv: Sequence[str]) -> int:
     if argv and not argv[0].startswith("-"):
         _warn_of_unused_files()
     try:
-        with redirect_warnings(_print_warning):
+        with redirect_warnings(_print_warning), redirect_warnings(_print_note, (ConversionNotice,)):
             app = create_app(argv[0] if argv else None)
             app(argv, prog_name="formateur")
     except SystemExit as exit_request:
@@ -100,14 +101,14 @@ def _print_warning(message: str) -> None:
     print(f"warning: {message}", file=sys.stderr)  # noqa: T201 - this is the command line
 
 
+def _print_note(message: str) -> None:
+    print(f"note: {message}", file=sys.stderr)  # noqa: T201 - this is the command line
+
+
 def _warn_of_unused_files() -> None:
     """Say on stderr that the user's folder has facts which no answer uses."""
-    from formateur.record.catalog.library import misnamed_user_records, outdated_user_files
+    from formateur.record.catalog.library import misnamed_user_records
 
-    if paths := outdated_user_files():
-        others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
-        message = f"Not used, because of an older format: {paths[0]}{others}."
-        _print_warning(f"{message} Upgrade with 'formateur check --fix' of Formateur 1.2.")
     for path, own in misnamed_user_records().items():
         remedy = "Move its events to" if own.exists() else "Rename it to"
         _print_warning(f"Not used: {path}. {remedy} {own.name}.")

@@ -24,10 +24,6 @@ from formateur.questions.arguments import (
     today,
 )
 
-CONVERTER_NOTICE = (
-    "version 3.0 will no longer convert sentences in files; give new ones to 'formateur add'"
-)
-
 
 def check(
     files: Annotated[
@@ -45,7 +41,7 @@ def check(
         bool,
         typer.Option(
             "--fix",
-            help="Until 3.0: convert sentences to keys, with a backup. Default: your own folder.",
+            help="Convert old files and sentences now, with a backup. Default: your own folder.",
         ),
     ] = False,
     replay: Annotated[
@@ -117,19 +113,22 @@ def _fix(named: list[Path], *, library: bool) -> None:
     ``named`` are files, or places that stand for the user's events on them. If there are none, the
     user's whole folder is converted.
     """
-    from formateur.record.catalog.library import polity_id_of, user_record
+    from formateur.record.catalog.library import polity_id_of
     from formateur.storage.lookup import find_period
+    from formateur.storage.old_files import own_files
 
     paths = []
     for path in named:
         if path.exists() or not is_place(str(path)):
             paths.append(path)
-        elif (own := user_record(polity_id_of(find_period(str(path))[0]))).exists():
-            paths.append(own)
+        elif own := own_files(polity_id_of(find_period(str(path))[0])):
+            paths += own
         else:
             print_text(f"You have no events on {path}, so there is nothing to convert.")
+    existing = [path for path in paths if path.exists()]
     unconverted = _convert(paths) if paths or not named else []
-    checked = [path for path in paths if path not in unconverted]
+    moved = [path for path in existing if not path.exists()]  # into the user's records
+    checked = [path for path in paths if path not in (*unconverted, *moved)]
     if checked or library:
         _validate(checked, library=library)
     if unconverted:
@@ -137,25 +136,22 @@ def _fix(named: list[Path], *, library: bool) -> None:
 
 
 def _convert(paths: list[Path]) -> list[Path]:
-    """Convert the sentences in files, or in the user's folder; return the files that failed."""
+    """Convert old files, or those in the user's folder; return the files that failed."""
     from formateur.errors import RecordError
-    from formateur.migrations.sentences import convert_file, files_with_sentences
+    from formateur.migrations.rewriting import convert_file, files_to_convert
     from formateur.record.catalog.library import user_folder
 
-    files = files_with_sentences(paths)
+    files = files_to_convert(paths)
     if not (files or paths):
-        print_text(f"{user_folder()} has no sentences to convert.")
-    if files:
-        typer.echo(f"warning: {CONVERTER_NOTICE}", err=True)
+        print_text(f"{user_folder()} has nothing to convert.")
     unconverted = []
     for path in files:
         try:
-            backup = convert_file(path, paths)
+            if description := convert_file(path, paths):
+                print_text(description)
         except RecordError as error:
             print_text(f"{error}\n{path} is unchanged; correct that, and run this again.")
             unconverted.append(path)
-        else:
-            print_text(f"{path}: its sentences are now keys; the old file is {backup.name}")
     return unconverted
 
 

@@ -207,8 +207,8 @@ def _export_world(output: Path | None, overlays: list[Path], *, with_own: bool) 
     from formateur.errors import FormateurError
     from formateur.export import world
     from formateur.export.sqlite import SUFFIXES
-    from formateur.record.catalog.library import library_polities, user_record
     from formateur.report.world.polity_tables import world_tables
+    from formateur.storage.old_files import own_files, own_polities
 
     if not output:
         raise FormateurError(
@@ -222,7 +222,7 @@ def _export_world(output: Path | None, overlays: list[Path], *, with_own: bool) 
         typer.echo(f"{output} written", err=True)
     else:
         typer.echo(f"{len(world.export(output, extended))} files written to {output}", err=True)
-    own = [*filter(Path.is_file, map(user_record, library_polities())), *overlays]
+    own = [*dict.fromkeys(path for name in own_polities() for path in own_files(name)), *overlays]
     if own and not with_own:
         typer.echo(f"Your own events are left out: {', '.join(map(str, own))}", err=True)
         typer.echo("To take them in, add --with-own", err=True)

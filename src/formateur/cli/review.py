@@ -3,35 +3,32 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import typer
 
 from formateur.cli.options import print_report
 from formateur.questions.arguments import split_places
 
-if TYPE_CHECKING:
-    from formateur.record.polity import Polity
-
 Records = dict[str, Sequence[Path]]  # by polity, the overlays beside the user's own record
 
 
 def records_to_review(words: Sequence[str], overlays: Sequence[Path]) -> Records:
     """Return the places that are named, or all with events of the user's; none if a file is."""
-    from formateur.record.catalog.library import library_polities, polity_id_of, user_record
+    from formateur.record.catalog.library import polity_id_of
     from formateur.storage.lookup import as_path, find_period
+    from formateur.storage.old_files import own_polities
 
     if any(as_path(word).suffix or Path(word).exists() for word in words):
         return {}
     named = [polity_id_of(find_period(place)[0]) for place in split_places(words)]
-    own = (name for name in library_polities() if user_record(name).is_file())
-    return dict.fromkeys(named or own, overlays)
+    return dict.fromkeys(named or own_polities(), overlays)
 
 
 def review(records: Records, output_format: str, *, keep: int | None, drop: int | None) -> None:
     """Overrule if asked, and list the events; exit with 1 if a file or an event is invalid."""
     from formateur.errors import RecordError
     from formateur.report.listings.merge_report import merge_report
+    from formateur.storage.files import load_polity
 
     if len(records) > 1 and (keep, drop, output_format) != (None, None, "text"):
         raise typer.BadParameter("name one place for --keep, --drop or --format")
@@ -42,7 +39,7 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
         if (number := drop if keep is None else keep) is not None:
             _overrule(name, overlays, number, keep=drop is None)
         try:
-            polity = _load_all(name, overlays)
+            polity = load_polity(name, overlays=overlays)
         except RecordError as error:
             typer.echo(str(error), err=True)
             has_errors = True
@@ -53,20 +50,12 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
         raise typer.Exit(1)
 
 
-def _load_all(name: str, overlays: Sequence[Path]) -> Polity:
-    """Load a polity; the user's own record is named, so that it cannot be left out."""
-    from formateur.record.catalog.library import user_record
-    from formateur.storage.files import load_polity
-
-    own = [user_record(name)] if user_record(name).is_file() else []
-    return load_polity(name, overlays=[*own, *overlays])
-
-
 def _overrule(name: str, overlays: Sequence[Path], number: int, *, keep: bool) -> None:
     from formateur.editing.undo import overrule
     from formateur.editing.writing import FileDraft
+    from formateur.storage.files import load_polity
 
-    events = _load_all(name, overlays).merged
+    events = load_polity(name, overlays=overlays).merged
     if not 1 <= number <= len(events):
         raise typer.BadParameter(f"there is no event {number}; formateur check {name} lists them")
     event = events[number - 1]

@@ -81,9 +81,9 @@ def update_release(source: str, trust: Trust, *, yes: bool) -> None:
 def _install(store: Store, source: str, trust: Trust, ask: Callable[[Release], None]) -> Release:
     from formateur.errors import FormateurError
     from formateur.formatting import join_list
-    from formateur.record.catalog.library import user_record
     from formateur.releases.installation import archive_address, prepare
     from formateur.storage.archive import ArchiveError
+    from formateur.storage.old_files import own_files
 
     if source.lower() == "record" and not (source := store.state().address):
         raise FormateurError(
@@ -97,7 +97,7 @@ def _install(store: Store, source: str, trust: Trust, ask: Callable[[Release], N
         candidate = prepare(store, archive, today(), progress, anyway=trust.anyway)
     for polity_id, lines in candidate.changes.items():
         print_text("\n  ".join(lines))
-        if user_record(polity_id).is_file():
+        if own_files(polity_id):
             print_text(
                 f"  Your own events are merged with it. Afterwards: formateur check {polity_id}"
             )

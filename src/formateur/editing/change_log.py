@@ -69,6 +69,8 @@ class FileChange(BaseModel):
         The `checksum` of the form that asked for it, by which a double click is recognised.
     before
         The `checksum` of the file as it was.
+    backups
+        The names of the copies that were kept, if it converted files of an earlier version.
     is_saved
         False if the file stayed as it was, as after a power cut. This is not stored.
     """
@@ -83,6 +85,7 @@ class FileChange(BaseModel):
     undoes: str | None = None
     request: str = ""
     before: str
+    backups: list[str] = []
     is_saved: bool = Field(default=True, exclude=True)
 
     @property

@@ -20,7 +20,7 @@ GOVERNMENT_COLUMNS = (
     "head", "party", "since", "cabinet", "support", "state", "note", "president", "president_party",
     "president_since", "next_election", "next_set",
 )  # fmt: skip
-# Tables of format 1 have these too. They describe the country, and no event takes them.
+# A table may have these too. They describe the country, and no event takes them.
 UNDATED_COLUMNS = (
     "system", "office", "rules", "last_election", "chamber_name", "called", "native", "side",
 )  # fmt: skip

@@ -80,7 +80,8 @@ def _belongs_with(previous: MergedEvent, event: MergedEvent, draft: FileDraft) -
     """True if ``previous`` is an ending that ``add`` has written together with ``event``."""
     is_same_report = (event.day, event.sources) == (previous.day, previous.sources)
     is_inferred = draft.written[previous.position].get("basis") == "inferred"
-    is_superseded = (previous.kind, event.kind) == ("lifts", "commits")  # as version 2.0 wrote it
+    # The end of a pledge that gives way to a new one need not be marked as inferred.
+    is_superseded = (previous.kind, event.kind) == ("lifts", "commits")
     return is_same_report and (is_inferred or is_superseded)
 
 

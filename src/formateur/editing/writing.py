@@ -30,7 +30,7 @@ from formateur.editing.change_log import (
     describe_latest_change,
 )
 from formateur.editing.elections import doubt_repeated_result
-from formateur.errors import FormateurError, Problem
+from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.record.catalog.library import (
     LIBRARY,
@@ -51,6 +51,7 @@ from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
 from formateur.storage.files import load_period, load_polity, read_document
 from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.versions import is_outdated
 from formateur.storage.formats.yaml_edit import (
     append_events,
     delete_entry,
@@ -60,6 +61,16 @@ from formateur.storage.formats.yaml_edit import (
 )
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml
 from formateur.storage.lookup import is_period_id
+from formateur.storage.old_files import (
+    Upgraded,
+    back_up,
+    describe_old_file,
+    finish_conversion,
+    own_files,
+    read_own_record,
+    upgrade,
+    with_bom_of,
+)
 from formateur.storage.overlays.overlay import overlay_uid, read_overlay
 from formateur.storage.overlays.pairing import is_same_election
 from formateur.storage.polities import base_polity
@@ -141,13 +152,16 @@ class FileDraft:
     path
         The file to write: that formation file, or an overlay.
     old_text, text
-        Its content on disk (None if it does not exist yet), and with the additions.
+        Its content as it was read (None if it does not exist yet), and with the additions.
+    upgraded
+        What was read, if that came from files of an earlier version. Writing converts these.
     """
 
     name: str
     path: Path
     old_text: str | None
     text: str
+    upgraded: Upgraded | None = field(default=None, compare=False, repr=False)
 
     @classmethod
     def open(cls, name: str, overlay: Path | None = None) -> FileDraft:
@@ -159,7 +173,7 @@ class FileDraft:
         Raises
         ------
         FormateurError
-            If the file is one of the library's, or is no text.
+            If the file is one of the library's, is no text, or is old and damaged.
         """
         is_shipped = is_period_id(name) or is_library_polity(name)
         name = polity_id_of(name) if is_shipped else name
@@ -168,14 +182,21 @@ class FileDraft:
             raise FormateurError(
                 f"{path} comes with Formateur and is never changed; name its country instead"
             )
-        if text := _read_text(path):
-            return cls(name, path, text, text)
+        if is_shipped and name in describe_old_file(path)[0]:
+            path = user_record(name)  # of which that file is a part
+        text = _read_text(path)
+        if upgraded := _read_upgraded(name, path, text):
+            text = with_bom_of(path, upgraded.document.text)
+        if text:
+            return cls(name, path, text, text, upgraded)
         polity_id = name if is_shipped else load_period(read_document(name)).id
         return cls(name, path, text, new_overlay_text(path, polity_id))
 
     @cached_property
     def document(self) -> Document:
         """Its text, parsed; raises `RecordError` if that is no YAML."""
+        if self.upgraded and self.text == self.old_text:  # it has the old files' line numbers
+            return replace(self.upgraded.document, name=str(self.path))
         return _parse_once(self.text, str(self.path))
 
     @property
@@ -236,7 +257,7 @@ class FileDraft:
     def add(self, addition: Addition) -> FileDraft:
         """Return the draft with an addition; it is validated when a day is asked for."""
         text = addition.append_to(self.text, str(self.path))
-        return FileDraft(self.name, self.path, self.old_text, text)
+        return replace(self, text=text)
 
     @property
     def diff(self) -> str:
@@ -271,6 +292,7 @@ class FileDraft:
             If they no longer fit the record. The file is then unchanged.
         """
         change_id = ""
+        backups: dict[Path, Path] = {}
 
         def changed_text() -> str:
             nonlocal change_id
@@ -281,6 +303,10 @@ class FileDraft:
             draft = _with_uid(draft, current)
             draft.require_fit(current)
             logged = _describe_change(current, draft, entered, action, undoes)
+            if current.upgraded:
+                backups.update(back_up(current.upgraded.originals))
+                logged.before = checksum(_read_text(self.path))
+                logged.backups = [backup.name for backup in backups.values()]
             if logged.added or logged.removed:
                 append_change(self.path, logged.model_copy(update={"request": author.request}))
                 change_id = logged.id
@@ -289,6 +315,7 @@ class FileDraft:
         if self.path.parent == user_record(self.name).parent:
             self.path.parent.mkdir(parents=True, exist_ok=True)
         save(self.path, changed_text)
+        finish_conversion(self.path, backups)
         return change_id
 
     def write_previewed(self, author: Author = AT_COMMAND_LINE, action: Action = "added") -> str:
@@ -306,6 +333,20 @@ class FileDraft:
             return self
 
         return self.write(as_previewed, author, action)
+
+
+def _read_upgraded(name: str, path: Path, text: str | None) -> Upgraded | None:
+    """Return the file at ``path`` in the current format; None if its ``text`` is all there is."""
+    is_record = is_library_polity(name) and path.resolve() == user_record(name).resolve()
+    if is_record and own_files(name) not in ([], [user_record(name)]):
+        return read_own_record(name)
+    try:
+        document = _parse_once(text or "", str(path))
+    except RecordError:  # that is reported when the draft is used
+        return None
+    if not is_outdated(document):
+        return None
+    return read_own_record(name) if is_record else Upgraded(upgrade(document, [Path(name)]), [path])
 
 
 @lru_cache(maxsize=2)

@@ -19,7 +19,7 @@ from formateur.version import __version__
 
 SAVED_FILE = FOLDER / "saved.csv"
 COLUMNS = ("saved", "polity", "as_of", "question", "chances", "withheld", "version")
-FIRST_VERSIONS = "before 2.0"  # for the lines of December 2026, which lack the last column
+FIRST_VERSIONS = "before 2.0"  # for a line that lacks the last column; none is ever rewritten
 UNCHANGED = "unchanged"  # in the place of a party, for the chance that a cabinet lasts
 YEAR = timedelta(days=365)
 

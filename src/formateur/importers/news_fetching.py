@@ -224,7 +224,7 @@ def name_feeds(feeds: Sequence[str]) -> list[tuple[str, FeedAddress]]:
 
 
 def _forget_keys(address: FeedAddress) -> None:
-    """Take a feed's key out of the links that version 2.1 has stored."""
+    """Take a feed's key out of any link in the inbox that still has it."""
     for polity_id in polities_with_inbox():
         with suppress(FormateurError):  # a damaged inbox is named when a report is added
             replace_links(polity_id, address.without_key)

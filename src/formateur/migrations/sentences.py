@@ -1,4 +1,4 @@
-"""Convert the sentences in a file to keys, for ``formateur check --fix``. This goes in version 3.0.
+"""Convert the sentences in a file to keys. Versions 0.1 to 1.1 stored events so.
 
 Somebody has written into a formation's file or an overlay::
 
@@ -8,51 +8,48 @@ Somebody has written into a formation's file or an overlay::
 What a sentence means depends on its day: who Merz is, and which office he holds. So the events are
 replayed in the order of their days, and each sentence is parsed in the situation that the events
 before it have made. The first becomes ``cabinet: {parties: [spd], do: leave}``, and is applied;
-then the second is parsed. The file is written only if every sentence is understood.
+then the second is parsed. A file with a sentence that is not understood is damaged.
 """
 
-import filecmp
+import warnings
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
+from functools import lru_cache
 from itertools import count
 from pathlib import Path
-from shutil import copymode
 from typing import Any
 
 from formateur.editing.file_entries import merge_extra_keys
-from formateur.errors import Problem, RecordError, SentenceError
+from formateur.errors import BrokenFileWarning, Problem, RecordError, SentenceError
+from formateur.migrations.places import with_places_of
 from formateur.migrations.sentence_layout import replace_sentences
+from formateur.record.catalog.cache import digest, files_in
 from formateur.record.catalog.library import (
     POLITY_FILE,
     formation_files,
-    polity_id_of,
-    user_folder,
-    user_record,
 )
 from formateur.record.model.event import Entry, Event, Rank
 from formateur.record.model.schema import Person
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Polity
+from formateur.record.polity import Period, Polity, Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.event_data import add_event_defaults, unique_name, validate_event
-from formateur.storage.file_checks import base_of_overlay
+from formateur.storage.event_data import add_event_defaults, validate_event
 from formateur.storage.files import load_unchecked
-from formateur.storage.formats.atomic_write import has_content, save, save_new
 from formateur.storage.formats.versions import sentence_keys
 from formateur.storage.formats.yaml_edit import add_to_section
-from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
+from formateur.storage.formats.yaml_reader import parse_yaml
+from formateur.storage.old_files import is_own_file
 from formateur.storage.overlays.merge import OverlayMerge
 from formateur.storage.overlays.overlay import PendingEvent, read_overlay
 from formateur.storage.overlays.pairing import WINDOW_DAYS
 from formateur.storage.polity_folder import PolityFolder
-from formateur.syntax.parser import parse_sentence
+from formateur.syntax.parser import matches_a_pattern, parse_sentence
 from formateur.voting.references import find_references
-from formateur.voting.scalars import parse_date
+from formateur.voting.scalars import KeyPath, parse_date
 
-BOM = "\ufeff"
 Data = dict[str, Any]
 
 
@@ -82,115 +79,35 @@ class FileConversion:
         one_line = " ".join(reason.split())
         self.problems.append(self.document.problem((*path, key), one_line, shown=path))
 
-    def text(self) -> str:
-        """Return the document's text with keys; raise `RecordError` if there are problems."""
+    def converted(self) -> Document:
+        """Return the document with keys; raise `RecordError` if there are problems."""
         if self.problems:
             raise RecordError(self.problems)
         text = replace_sentences(self.document.text, self.events)
         for person_id, person in self.people.items():
             fields = person.model_dump(mode="json", exclude_defaults=True)
             text = add_to_section(text, "people", person_id, fields)
-        parse_yaml(text, self.document.name)  # never write what cannot be read again
-        return text
+        positions = []  # in the old file, of each event of the new one
+        for position in range(len(self.document.data["events"])):
+            positions += [position] * len(self.events.get(position, [None]))
+
+        def old_path(path: KeyPath) -> KeyPath:
+            if len(path) < 2 or path[0] != "events":
+                return path
+            entry, within = ("events", positions[int(path[1])]), path[2:]
+            # A key beside a sentence has become a field of the event.
+            if entry[1] in self.events and len(within) > 1 and self.document.has(entry, within[1]):
+                return (*entry, *within[1:])
+            return (*entry, *within)
+
+        return with_places_of(self.document, parse_yaml(text, self.document.name), old_path)
 
 
-def files_with_sentences(paths: Sequence[Path]) -> list[Path]:
-    """Return the files to convert, each after those that it builds on.
-
-    Parameters
-    ----------
-    paths
-        Files, and folders of polities. If there are none, the user's own folder is searched.
-        A file that cannot be read is among the result, so that converting it reports why.
-    """
-    files: list[Path] = []
-    for path in paths:
-        files += formation_files(path).values() if path.is_dir() else [path]
-    if not paths:
-        for folder in ("formations", "records"):
-            files += sorted((user_folder() / folder).glob("[!.]*.yaml"))
-    is_overlay = {}
-    for path in filter(Path.is_file, files):
-        try:
-            document = read_yaml(path)
-        except RecordError:
-            is_overlay[path] = False
-            continue
-        if sentence_keys(document):
-            is_overlay[path] = "overlay" in document.data
-    return sorted(is_overlay, key=lambda path: is_overlay[path])
-
-
-def convert_file(path: Path, other_files: Iterable[Path] = ()) -> Path:
-    """Convert a file's sentences in place, atomically, and return the path of its backup.
-
-    The backup is ``NAME.bak``, or ``NAME.bak2`` and so on: an earlier one is never overwritten.
-    ``other_files`` and the errors are those of `convert_document`; after an error, nothing has
-    been written.
-    """
-    backup = _backup_path(path)
-
-    def converted_text() -> str:
-        text = convert_document(read_yaml(path), other_files)
-        original = path.read_bytes().decode()
-        if not has_content(backup, original):
-            save_new(backup, original)
-        copymode(path, backup)
-        return BOM + text if original.startswith(BOM) else text
-
-    save(path, converted_text)
-    return backup
-
-
-def _backup_path(path: Path) -> Path:
-    """Return a free name for a backup, or that of an equal copy which an interrupted run left."""
-    name, taken = f"{path.name}.bak", set()
-    for other in path.parent.iterdir():
-        if other.name.startswith(name) and not filecmp.cmp(path, other, shallow=False):
-            taken.add(other.name)
-    return path.with_name(unique_name(name, taken, separator=""))
-
-
-def convert_document(document: Document, other_files: Iterable[Path] = ()) -> str:
-    """Return the text of a formation's file or an overlay, with keys in place of its sentences.
-
-    Parameters
-    ----------
-    document
-        The file as it was read.
-    other_files
-        Files that an overlay may build on: the user's formation that it names, and other overlays.
-
-    Raises
-    ------
-    RecordError
-        With each sentence that is not understood, or with the faults of the file's keys.
-
-    Examples
-    --------
-    >>> text = '''overlay: mine
-    ... polity: germany
-    ... events:
-    ...   - 2025-11-03: The SPD leaves the cabinet.
-    ...     unchecked: true'''
-    >>> print(convert_document(parse_yaml(text)))
-    overlay: mine
-    polity: germany
-    events:
-      - date: 2025-11-03
-        cabinet: {parties: [spd], do: leave}
-        unchecked: true
-    """
-    if not sentence_keys(document):
-        return document.text
-    if "overlay" in document.data:
-        return _convert_overlay(document, [*other_files]).text()
-    return _convert_formation(document).text()
-
-
-def _with_placeholders(document: Document) -> Document:
+def with_placeholders(document: Document) -> Document:
     """Return a document that can be loaded: a ``statement`` stands in for each sentence."""
-    events, problems = [*(document.data.get("events") or ())], []
+    if not sentence_keys(document):
+        return document
+    events, problems = [*document.data["events"]], []
     for position, key in sentence_keys(document).items():
         try:
             parse_date(key)
@@ -207,6 +124,33 @@ def _as_statement(entry: Data, date_key: str) -> Data:
     common = {key: value for key, value in entry.items() if key in Event.model_fields}
     common.pop("what", None)
     return {"date": date_key, "statement": str(entry[date_key]), **common}
+
+
+def _as_remark(entry: Data, date_key: str, reason: str = "") -> Data:
+    """Return a statement that keeps a sentence which has no effect any more, and the ``reason``."""
+    remark = _as_statement(entry, date_key)
+    remark.pop("id", None)  # that of a pledge
+    remark.pop("basis", None)
+    if reason:
+        remark["note"] = f"{remark.get('note', '')} {reason}".strip()
+    return remark
+
+
+def _ends_lapsed_pledge(entry: Data, date_key: str, earlier: Iterable[Situation]) -> bool:
+    """Return whether a sentence ends a pledge that was in force in one of the ``earlier`` states.
+
+    More pledges now lapse by themselves than when such a sentence was written.
+    """
+    text, pledges = entry[date_key], None
+    for situation in earlier:
+        if situation.commitments.keys() == pledges or not isinstance(text, str):
+            continue
+        pledges = situation.commitments.keys()
+        if not matches_a_pattern(text, situation):
+            return False
+        with suppress(SentenceError):
+            return all("lifts" in event for event in parse_sentence(text, situation, entry).events)
+    return False
 
 
 def _parse_entry(
@@ -236,25 +180,51 @@ def _parse_entry(
 # --- the file of a formation ----------------------------------------------------------------------
 
 
-def _convert_formation(document: Document) -> FileConversion:
-    period = _read_formation(_with_placeholders(document))
+def convert_formation(document: Document) -> Document:
+    """Return a formation's file with keys in place of its sentences.
+
+    Raises
+    ------
+    RecordError
+        With each sentence that is not understood, or with the faults of the file's keys.
+    """
+    folder = Path(document.name).resolve().parent
+    if not (folder / POLITY_FILE).is_file():
+        return _convert_formation(document)
+    # Each formation there opens with what the earlier ones have left, so these are often read.
+    files = (path for path in files_in(folder) if path.suffix == ".yaml")
+    return _convert_in_folder(document.name, document.text, digest(files))
+
+
+@lru_cache(maxsize=32)
+def _convert_in_folder(name: str, text: str, _folder_digest: str) -> Document:
+    return _convert_formation(parse_yaml(text, name))
+
+
+def _convert_formation(document: Document) -> Document:
+    period = _read_formation(with_placeholders(document))
     own = [entry for entry in period.entries if not entry.origin]
     history = tuple(entry for entry in period.entries if entry.origin)
     used_ids = {entry.id for entry in period.entries}
     used_ids |= {custom.id for custom in period.file.customs}
     builder = StateBuilder(replace(period, entries=history), date.max)
     conversion, sentences = FileConversion(document), sentence_keys(document)
+    earlier: list[Situation] = []  # in which the sentences so far were read
     for entry in own:
         if entry.index not in sentences:
             _apply_written_event(entry, builder, period)
             continue
         builder.apply_until(entry.day, Rank.FORMATION)
-        written = document.data["events"][entry.index]
+        written, date_key = document.data["events"][entry.index], sentences[entry.index]
+        earlier.append(builder.situation())
         try:
-            meaning = _parse_entry(written, sentences[entry.index], builder, used_ids)
+            meaning = _parse_entry(written, date_key, builder, used_ids)
             events = [validate_event(data, "") for data in meaning]
         except SentenceError as error:
-            conversion.refuse(entry.index, error.why)
+            if _ends_lapsed_pledge(written, date_key, reversed(earlier)):
+                conversion.events[entry.index] = [_as_remark(written, date_key)]
+            else:
+                conversion.refuse(entry.index, error.why)
             continue
         conversion.events[entry.index] = meaning
         for event in events:
@@ -263,7 +233,7 @@ def _convert_formation(document: Document) -> FileConversion:
     for person_id, person in builder.period.people.items():
         if person_id not in period.people:
             conversion.people[person_id] = person
-    return conversion
+    return conversion.converted()
 
 
 def _read_formation(document: Document) -> Period:
@@ -295,37 +265,21 @@ def _apply_written_event(entry: Entry, builder: StateBuilder, period: Period) ->
 # --- an overlay -----------------------------------------------------------------------------------
 
 
-def _convert_overlay(document: Document, other_files: Sequence[Path]) -> FileConversion:
-    """Read an overlay over the user's own record; failing that, with ``other_files`` too."""
-    base = base_of_overlay(_with_placeholders(document), other_files)
-    own_record = _other_overlays(document, [user_record(base.id)], base)
-    conversion = OverlayConverter(base, [*own_record, document]).run()
-    if conversion.problems:
-        others = _other_overlays(document, [user_record(base.id), *other_files], base)
-        if len(others) > len(own_record):
-            return OverlayConverter(base, [*others, document]).run()
-    return conversion
+def convert_overlay(document: Document, base: Polity, others: Sequence[Document]) -> Document:
+    """Return an overlay on ``base`` with keys in place of its sentences.
 
-
-def _other_overlays(document: Document, paths: Iterable[Path], base: Polity) -> list[Document]:
-    """Return the readable overlays on ``base`` among ``paths``, apart from ``document``."""
-    overlays = []
-    for path in dict.fromkeys(path.resolve() for path in paths):
-        if not path.is_file() or path == Path(document.name).resolve():
-            continue
-        with suppress(RecordError):
-            other = read_yaml(path)
-            name = read_overlay(_with_placeholders(other)).polity
-            if base.id in (name, polity_id_of(name)):
-                overlays.append(other)
-    return overlays
+    They may follow up events of the ``others``. The errors are those of `convert_formation`.
+    """
+    if not sentence_keys(document):
+        return document
+    return OverlayConverter(base, [*others, document]).run().converted()
 
 
 class OverlayConverter:
     """Merges overlays with the polity ``base``, and parses each sentence when its turn comes."""
 
     def __init__(self, base: Polity, documents: Sequence[Document]) -> None:
-        files = [read_overlay(_with_placeholders(document)) for document in documents]
+        files = [read_overlay(with_placeholders(document)) for document in documents]
         written = [event for file in files for event in file.events]
         self.merging = OverlayMerge(base, written, (), is_strict=False)
         self.people_on_record = set(self.merging.identities.people)
@@ -358,7 +312,7 @@ class OverlayConverter:
         except SentenceError as error:
             meaning = self._parse_as_recorded(item, date_key, builder.period)
             if not meaning and item.entry.event.keep is not False:
-                conversion.refuse(item.position, error.why)
+                self._keep_or_refuse(item, date_key, builder, error)
                 return
         # What the user has left out need not be understood.
         conversion.events[item.position] = meaning or [_as_statement(written, date_key)]
@@ -369,6 +323,29 @@ class OverlayConverter:
                     builder.insert(pending.entry)
             if pending.entry.event.kind == "election":
                 self.builder = None
+
+    def _keep_or_refuse(
+        self, item: PendingEvent, date_key: str, builder: StateBuilder, error: SentenceError
+    ) -> None:
+        """Decide on a sentence that cannot be read in today's record.
+
+        One that ``add`` has accepted is not the user's mistake, and must not take their other
+        events away. Its words stay on record, as a remark.
+        """
+        document = item.overlay.document
+        conversion, written = self.conversions[document], document.data["events"][item.position]
+        text, is_own = written[date_key], is_own_file(Path(document.name), self.merging.base.id)
+        days_before = (state.situation() for state in self._states_before(item, builder.period))
+        if _ends_lapsed_pledge(written, date_key, days_before):
+            conversion.events[item.position] = [_as_remark(written, date_key)]
+        elif is_own and isinstance(text, str) and matches_a_pattern(text, builder.situation()):
+            reason = f"It does not fit the record any more: {' '.join(error.why.split())}"
+            conversion.events[item.position] = [_as_remark(written, date_key, reason)]
+            problem = document.problem(("events", item.position), reason)
+            message = f"“{text}” counts only as a remark: {problem}"
+            warnings.warn(message, BrokenFileWarning, stacklevel=2)
+        else:
+            conversion.refuse(item.position, error.why)
 
     def _builder_on(self, day: date) -> StateBuilder:
         """Return the state at the end of a day, with the events that count so far."""
@@ -402,15 +379,19 @@ class OverlayConverter:
         "Conte resigns" is refused on a day on which the library has him resigned already. So the
         sentence is tried on the days before, and accepted if it then repeats an event on record.
         """
-        for days_before in range(1, WINDOW_DAYS + 2):
-            day = max(item.entry.day - timedelta(days=days_before), self.merging.base.begins)
-            earlier = period if day >= period.begins else period.polity.period_on(day)
-            builder = StateBuilder(earlier, date.max).apply_until(day)
+        for builder in self._states_before(item, period):
             with suppress(SentenceError):
                 meaning = self._parse(item, date_key, builder)
                 if all(map(self.merging.find_twin, self._as_pending(item, meaning))):
                     return meaning
         return []
+
+    def _states_before(self, item: PendingEvent, period: Period) -> Iterator[StateBuilder]:
+        """Yield the state at the end of each day in the week before an event, the latest first."""
+        for days_before in range(1, WINDOW_DAYS + 2):
+            day = max(item.entry.day - timedelta(days=days_before), self.merging.base.begins)
+            earlier = period if day >= period.begins else period.polity.period_on(day)
+            yield StateBuilder(earlier, date.max).apply_until(day)
 
     def _as_pending(self, item: PendingEvent, meaning: Iterable[Data]) -> Iterator[PendingEvent]:
         for event in map(Event.model_validate, meaning):

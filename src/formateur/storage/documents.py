@@ -17,7 +17,7 @@ from formateur.record.model.schema import PeriodFile
 from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Formation, Period, Polity
 from formateur.record.replay.builder import replay_period
-from formateur.storage.formats.versions import check_format, require_keys
+from formateur.storage.formats.versions import check_format
 from formateur.voting.scalars import FrozenModel
 
 
@@ -72,8 +72,7 @@ def validate_file[File: FrozenModel](document: Document, model: type[File], kind
     Raises
     ------
     RecordError
-        If the version or the kind is wrong, if it has sentences, or with every violation of the
-        schema.
+        If the version or the kind is wrong, or with every violation of the schema.
     """
     check_format(document)
     if kind not in document.data:
@@ -83,8 +82,6 @@ def validate_file[File: FrozenModel](document: Document, model: type[File], kind
             problem = f"is {with_article(present[0])} file"
         message = f"{problem}; expected a key '{kind}: ID'"
         raise RecordError([Problem(document.name, 1, 1, "(file)", message)])
-    if kind in ("formation", "overlay"):
-        require_keys(document)
     return validate_schema(document, model)
 
 

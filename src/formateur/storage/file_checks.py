@@ -20,6 +20,7 @@ from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Polity
 from formateur.storage.checks.validation import constitution_problems, record_problems
 from formateur.storage.files import (
+    load_polity,
     load_unchecked,
     missing_file_error,
     read_constitution,
@@ -27,6 +28,7 @@ from formateur.storage.files import (
 )
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.lookup import find_period
+from formateur.storage.old_files import describe_old_file, upgrade
 from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polities import base_polity
 from formateur.storage.polity_checks import polity_problems
@@ -64,7 +66,7 @@ def check_file(
         Errors and warnings; empty if the file is valid.
     """
     try:
-        problems = _check_by_kind(path, strict=strict, other_files=other_files)
+        problems = _check_by_kind(path, strict=strict, other_files=[*other_files])
     except RecordError as error:
         problems = list(error.problems)
     return [replace(problem, warning=False) for problem in problems] if strict else problems
@@ -81,9 +83,12 @@ def _check_by_kind(path: Path, *, strict: bool, other_files: Iterable[Path]) -> 
     if path.is_dir():
         message = "is missing; a polity's folder needs it. Or name the files to check"
         return [Problem(str(path / POLITY_FILE), 1, 1, "(file)", message)]
-    document = read_yaml(path)
+    polity_ids, problems = describe_old_file(path)
+    if polity_ids or problems:
+        return problems + _check_part_of_records(path, polity_ids)
     if path.name.endswith(EXAMPLES):
-        document = read_yaml(path.with_name(f"{path.name.removesuffix(EXAMPLES)}.yaml"))
+        path = path.with_name(f"{path.name.removesuffix(EXAMPLES)}.yaml")
+    document = upgrade(read_yaml(path), other_files)
     if "constitution" in document.data and "formation" not in document.data:
         return constitution_problems(
             *read_constitution(document), *read_examples(document), strict=strict
@@ -92,14 +97,28 @@ def _check_by_kind(path: Path, *, strict: bool, other_files: Iterable[Path]) -> 
         message = "audits are no longer read; give the report itself to 'formateur read'"
         return [document.problem(("audit",), message, key=True)]
     if "overlay" in document.data:
-        return _check_overlay(document, (*other_files, path.parent))
+        return _check_overlay(document, other_files)
     return record_problems(load_unchecked(document))
 
 
-def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Problem]:
+def _check_part_of_records(path: Path, polity_ids: Iterable[str]) -> list[Problem]:
+    """Return the problems of an old file that is read as a part of the user's own records."""
+    problems: list[Problem] = []
+    for polity_id in polity_ids:
+        try:
+            merged = load_polity(polity_id).merged
+        except RecordError as error:
+            problems += error.problems
+            continue
+        for event in merged:
+            problems += [item for item in event.problems if Path(item.file).name == path.name]
+    return problems
+
+
+def _check_overlay(document: Document, other_files: Iterable[Path]) -> list[Problem]:
     """Return an overlay's problems, checked on its formation from these paths or the library."""
     name = read_overlay(document).polity
-    user_file = _find_own_record(name, search_paths)
+    user_file = find_own_record(document, other_files)
     try:
         period = load_unchecked(user_file or name, overlays=[document])
     except UnknownNameError as error:
@@ -134,7 +153,7 @@ def base_of_overlay(document: Document, other_files: Iterable[Path]) -> Polity:
         If the overlay is malformed, or there is no such polity.
     """
     name = read_overlay(document).polity
-    if user_file := _find_own_record(name, (*other_files, Path(document.name).parent)):
+    if user_file := find_own_record(document, other_files):
         return load_unchecked(user_file).polity
     try:
         return base_polity(polity_id_of(find_period(name)[0]))
@@ -147,9 +166,10 @@ def _unknown_polity(overlay: Document, error: UnknownNameError) -> RecordError:
     return missing_file_error(overlay, "polity", error, advice)
 
 
-def _find_own_record(name: str, search_paths: Iterable[Path]) -> Path | None:
-    """Return the user's file of a formation, or folder of a polity, with the id ``name``."""
-    for path in search_paths:
+def find_own_record(overlay: Document, other_files: Iterable[Path]) -> Path | None:
+    """Return the user's formation or polity that an ``overlay`` names: beside it, or among some."""
+    name = read_overlay(overlay).polity
+    for path in (*other_files, Path(overlay.name).parent):
         if path.resolve().name == name and (path / POLITY_FILE).is_file():
             return path
         file = path / f"{name}.yaml" if path.is_dir() else path

@@ -42,7 +42,6 @@ from formateur.storage.documents import (
     validate_file,
     validate_schema,
 )
-from formateur.storage.formats.versions import SentencesInFileError
 from formateur.storage.formats.yaml_reader import MAX_BYTES, read_yaml
 from formateur.storage.lookup import (
     YAML_SUFFIXES,
@@ -52,6 +51,7 @@ from formateur.storage.lookup import (
     find_polity,
     is_period_id,
 )
+from formateur.storage.old_files import own_files, read_own_record, upgrade
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_folder import read_polity
 
@@ -83,11 +83,6 @@ def load(name: str | Path, *, overlays: Overlays = ()) -> Polity:
         If there is no such polity or formation; the message suggests the most similar name.
     RecordError
         If a file has problems. It lists all those of the first stage that failed.
-
-    Warns
-    -----
-    UserWarning
-        If your own record is left out, because it has sentences.
 
     Examples
     --------
@@ -132,35 +127,22 @@ def load_polity(name: str | Path, *, overlays: Overlays = (), validate: bool = T
         if files or not validate:
             return _with_overlays(polity, files)
         return replace(polity, read_period=partial(_read_valid, polity))
-    return _load_from_library(find_polity(str(name)), files)
-
-
-def _load_from_library(polity_id: str, overlays: Overlays) -> Polity:
-    polity, files = library_polity(polity_id), list(overlays)
-    try:
-        return _with_own_record(polity, files)
-    except SentencesInFileError as error:
-        own = user_record(polity.id).resolve()
-        if _path_of(error.problems[0].file) != own or own in map(_path_of, files):
-            raise
-        # Version 1.0 wrote sentences there, and an upgrade must not take every answer away.
-        warnings.warn(_left_out(polity, error), BrokenFileWarning, stacklevel=2)
-        return _with_overlays(polity, files)
+    return _with_own_record(library_polity(find_polity(str(name))), files)
 
 
 def _with_own_record(polity: Polity, overlays: Overlays) -> Polity:
-    """Return a polity of the library with the file in the user's folder, and ``overlays``."""
-    files, own = list(overlays), user_record(polity.id)
-    if own.is_file() and own.resolve() not in map(_path_of, files):
-        files.insert(0, own)
+    """Return a polity of the library with the files in the user's folder, and ``overlays``."""
+    record, own = user_record(polity.id), own_files(polity.id)
+    # An old file of that folder is a part of the record, and must not count beside it too.
+    parts = {path.resolve() for path in own if path != record}
+    files = [file for file in overlays if _path_of(file) not in parts]
+    if own and record.resolve() not in map(_path_of, files):
+        files.insert(0, record)
     paths = [as_path(file) for file in files if not isinstance(file, Document)]
-    if files and len(paths) == len(files) and all(map(_is_cacheable, paths)):
-        return _with_cached_overlays(polity, tuple(paths), digest(paths))
+    sources = [*own, *(path for path in paths if not own or path.resolve() != record.resolve())]
+    if files and len(paths) == len(files) and all(map(_is_cacheable, sources)):
+        return _with_cached_overlays(polity, tuple(paths), tuple(sources), digest(sources))
     return _with_overlays(polity, files)
-
-
-def _left_out(polity: Polity, error: RecordError) -> str:
-    return f"your events on {polity.name} are left out: {error.problems[0]}"
 
 
 def load_or_library(polity_id: str) -> Polity:
@@ -177,7 +159,7 @@ def load_tolerantly(polity_id: str) -> tuple[Polity, str | None]:
     try:
         polity = _with_own_record(polity, ())
     except RecordError as error:
-        return polity, _left_out(polity, error)
+        return polity, f"your events on {polity.name} are left out: {error.problems[0]}"
     if any(event.problems for event in polity.merged):
         return (
             polity,
@@ -201,15 +183,24 @@ def _with_overlays(polity: Polity, overlays: Overlays) -> Polity:
         return polity
     from formateur.storage.overlays.merge import merge
 
-    return merge(polity, [read_document(file) for file in files.values()])
+    documents = []
+    for path, file in files.items():
+        is_record = not isinstance(file, Document) and path == user_record(polity.id).resolve()
+        if is_record and own_files(polity.id):
+            documents.append(read_own_record(polity.id).document)
+        else:
+            documents.append(upgrade(_read_as_written(file), files, polity))
+    return merge(polity, documents)
 
 
 @lru_cache(maxsize=1)  # each holds its answers
-def _with_cached_overlays(polity: Polity, paths: tuple[Path, ...], _digest: str) -> Polity:
-    """Return a polity with some files; the very same one as long as their ``_digest`` is."""
+def _with_cached_overlays(
+    polity: Polity, paths: tuple[Path, ...], sources: tuple[Path, ...], _digest: str
+) -> Polity:
+    """Return a polity with some files; the same one as long as the ``sources`` of these are."""
     from formateur.storage.overlays.log import dump_merged, restore_merged
 
-    data = cached_for_user(polity.id, paths, lambda: dump_merged(_with_overlays(polity, paths)))
+    data = cached_for_user(polity.id, sources, lambda: dump_merged(_with_overlays(polity, paths)))
     return restore_merged(polity, data)
 
 
@@ -224,7 +215,8 @@ def load_period(name: str | Path | Document, *, overlays: Overlays = ()) -> Peri
 
 def load_library_period(period_id: str, overlays: Overlays = ()) -> Period:
     """Load a period of the library with the user's events, whatever the working folder holds."""
-    return _period_by_id(_load_from_library(polity_id_of(period_id), overlays), period_id)
+    polity = _with_own_record(library_polity(polity_id_of(period_id)), overlays)
+    return _period_by_id(polity, period_id)
 
 
 def _period_by_id(polity: Polity, name: str) -> Period:
@@ -361,18 +353,22 @@ def read_examples(constitution: Document) -> tuple[ExamplesFile, Document | None
     path = (folder / constitution.name).with_suffix(EXAMPLES)
     if not path.exists():
         return ExamplesFile(), None
-    document = read_yaml(path)
+    document = upgrade(read_yaml(path))
     return validate_schema(document, ExamplesFile), document
 
 
 def read_document(name: str | Path | Document) -> Document:
-    """Read the YAML file or pipe at a path; a ``Document`` is returned as it is.
+    """Read the YAML file or pipe at a path, or take a ``Document``, in the current format.
 
     Raises
     ------
     FormateurError
-        If there is no such file.
+        If there is no such file, or it is damaged.
     """
+    return upgrade(_read_as_written(name))
+
+
+def _read_as_written(name: str | Path | Document) -> Document:
     if isinstance(name, Document):
         return name
     if not as_path(name).exists() or Path(name).is_dir():

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Any
 from formateur.errors import BrokenFileWarning
 from formateur.record.catalog.cache import cached_row
 from formateur.record.catalog.countries import country, country_of, sovereign_of
-from formateur.record.catalog.library import HISTORY_FILE, LIBRARY, user_record
+from formateur.record.catalog.library import HISTORY_FILE, LIBRARY
+from formateur.storage.old_files import own_files
 
 if TYPE_CHECKING:
     from formateur.record.polity import Polity
@@ -25,10 +26,10 @@ def cached_for_polity(
     """
     # A region's forecast starts from the habits of its country.
     also = [LIBRARY / country(sovereign_of(country_of(polity_id))).slug / HISTORY_FILE]
-    if with_own and (own_file := user_record(polity_id)).is_file():
+    if with_own and (own := own_files(polity_id)):
         if fault := own_fault(polity_id):
             warnings.warn(fault, BrokenFileWarning, stacklevel=2)
-        return cached_row(name, polity_id, lambda: compute(_load(polity_id)[0]), also, own_file)
+        return cached_row(name, polity_id, lambda: compute(_load(polity_id)[0]), also, own)
 
     def compute_shipped() -> Any:
         from formateur.storage.polities import library_polity
@@ -39,11 +40,11 @@ def cached_for_polity(
 
 
 def own_fault(polity_id: str) -> str | None:
-    """Say what is left out of the user's file on a polity, which must exist; None if nothing is."""
-    own_file = user_record(polity_id)
+    """Say what is left out of the user's files on a polity, which must exist; None if nothing."""
+    own = own_files(polity_id)
     fault: str | None
     try:
-        fault = cached_row("fault", polity_id, lambda: _load(polity_id)[1], own_file=own_file)
+        fault = cached_row("fault", polity_id, lambda: _load(polity_id)[1], own_files=own)
     except OSError:  # the file cannot be read, which loading puts into words
         fault = _load(polity_id)[1]
     return fault

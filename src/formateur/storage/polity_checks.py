@@ -51,7 +51,7 @@ def polity_problems(path: Path) -> list[Problem]:
     Raises
     ------
     RecordError
-        If a file violates its schema, or has sentences.
+        If a file violates its schema.
     """
     folder = PolityFolder(path.resolve())
     raise_on_errors(_constitution_errors(folder))

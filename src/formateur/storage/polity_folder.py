@@ -51,6 +51,7 @@ from formateur.storage.documents import (
     validate_schema,
 )
 from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.old_files import upgrade
 from formateur.voting.scalars import Day, FileId, FrozenModel, parse_date
 
 
@@ -275,7 +276,7 @@ class PolityFolder:
 
         ``document`` is read in place of that file.
         """
-        document = document or self._own_document(days)
+        document = document or upgrade(self._own_document(days))
         index = polity.ranges.index(days)
         previous = (
             polity.period(polity.ranges[index - 1].id) if index else self._empty_period(polity)

@@ -4,8 +4,8 @@ A row has some fixed columns, and then a share in per cent for each list id; an 
 that the party was not reported. Rows are in order of date, and each carries its credit.
 
 Fetched polls and a user's own have a file each. Where both have a poll of one pollster and day, the
-user's counts. Version 2.1 had only the user's file, and a credit there does not prove that nobody
-has corrected the figures; so all that it holds stays the user's.
+user's counts. A poll in the user's file is theirs even if it has a credit, since they may have
+corrected its figures.
 """
 
 import csv
@@ -18,7 +18,7 @@ from itertools import chain
 from pathlib import Path
 
 from formateur.errors import OpenQuestionError, Problem, RecordError, file_error
-from formateur.record.catalog.library import LIBRARY, fetched_poll_file, user_poll_file, user_record
+from formateur.record.catalog.library import LIBRARY, fetched_poll_file, user_poll_file
 from formateur.record.model.polls import ElectoralList, Poll, PollAverage, list_members
 from formateur.record.polity import Polity
 from formateur.storage.files import load_polity
@@ -31,6 +31,7 @@ from formateur.storage.formats.cell_values import (
 )
 from formateur.storage.formats.csv_format import write_csv
 from formateur.storage.formats.sheets import read_sheet
+from formateur.storage.old_files import own_files
 
 Notes = dict[str, str]  # the cells of a poll in columns of text that the user has added
 SHIPPED_POLLS = LIBRARY / "polls"
@@ -146,7 +147,7 @@ def own_polls(polity_id: str, first: date = date.min, last: date = date.max) -> 
 
 def _read_user_file(path: Path, polity_id: str, first: date, last: date) -> list[Poll]:
     polls = [poll for poll, _ in _read_polls(path) if first <= poll.published <= last]
-    if not (polls and user_record(polity_id).is_file()):
+    if not (polls and own_files(polity_id)):
         return polls
     ids = load_polity(polity_id).own_party_ids  # a newer record may have the user's new parties
     return [_with_party_ids(poll, ids) for poll in polls]

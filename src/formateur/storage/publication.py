@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any
 
 from formateur.errors import FormateurError
-from formateur.record.catalog.library import LIBRARY, library_polities, published_files, user_record
+from formateur.record.catalog.library import LIBRARY, published_files
 from formateur.record.model.merged_events import MergeStatus
 from formateur.record.model.schema import FORMAT
 from formateur.record.model.yaml_document import Document
@@ -16,6 +16,7 @@ from formateur.storage.archive import Archive
 from formateur.storage.files import load_polity
 from formateur.storage.formats.yaml_edit import append_events, to_yaml_line
 from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.old_files import own_polities, read_own_record
 from formateur.storage.overlays.overlay import overlay_uid
 
 
@@ -37,10 +38,9 @@ def record_archive(today: date, *, with_own: bool) -> Archive:
     if not with_own:
         return library
     files = dict(library.files)
-    for polity_id in library_polities():
-        if user_record(polity_id).is_file():
-            document = read_yaml(user_record(polity_id))
-            files[_name_of_copy(polity_id, document)] = _copy(polity_id, document).encode()
+    for polity_id in own_polities():
+        document = read_own_record(polity_id).document
+        files[_name_of_copy(polity_id, document)] = _copy(polity_id, document).encode()
     if files == library.files:
         return library
     return Archive(max(today, library.day), dict(sorted(files.items())))

@@ -1,6 +1,6 @@
 """The sentence syntax: plain English sentences that stand for events and scenarios.
 
-The same sentences are typed after ``add`` and ``--if``, and converted by ``check --fix``.
+The same sentences are typed after ``add`` and ``--if``, and are read in old files.
 ``parser`` is the entry point, and ``grammar`` defines the pattern language and its matcher. The
 ``*_patterns`` modules define the kinds of sentence, and the ``*_slots`` modules match the names,
 numbers and steps in them. ``normalization`` reduces a sentence of news prose to one that matches,

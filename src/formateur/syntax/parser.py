@@ -212,6 +212,22 @@ def parse_sentence(
     raise _build_syntax_error(text, situation)
 
 
+def matches_a_pattern(text: str, situation: Situation) -> bool:
+    """Return whether a sentence is well formed, even if it is ambiguous or contradicts the record.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> germany = fm.load("Germany").on("2025-11-01")
+    >>> [matches_a_pattern(text, germany) for text in ("The AfD leaves the cabinet", "It rains")]
+    [True, False]
+    """
+    try:
+        return _parse_unambiguous(text, situation, {}) is not None
+    except SentenceError:
+        return True
+
+
 def parse_free_text(text: str, situation: Situation) -> ParsedSentence:
     """Parse a sentence leniently, as a user types it or a news report words it.
 

@@ -298,7 +298,8 @@ def _interpret_election(sentence: TokenizedSentence, slots: Data) -> Interpretat
     is_announced = sentence.words[0] == "election" and len(results) > 1
     if not (is_announced or any("parties" in contestant for contestant, _ in results)):
         return  # "June 11" is no result
-    if re.search(r"[+−±]\s*\d|\s[-–]\d", sentence.text):
+    # A plus may also end a party's name: "NA+ 2".
+    if re.search(r"[+−±]\d|(?<![^\W\d])[+−±]\s+\d|\s[-–]\d", sentence.text):
         raise ModelError("gains and losses cannot be counted; give each party's new figure")
     if _is_poll(sentence):  # `polling.typed_poll` reads those that can be assumed
         raise ModelError(

@@ -17,7 +17,13 @@ from pathlib import Path
 from threading import get_ident
 from typing import Any, NamedTuple
 
-from formateur.record.catalog.library import LIBRARY, cache_folder, is_shared, user_folder
+from formateur.record.catalog.library import (
+    LIBRARY,
+    cache_folder,
+    is_shared,
+    outdated_user_files,
+    user_folder,
+)
 from formateur.record.catalog.release import CACHE_NAME, PACKAGED
 from formateur.version import __version__
 
@@ -54,17 +60,17 @@ def cached_row(
     polity_id: str,
     compute: Callable[[], Any],
     also: Iterable[Path] = (),
-    own_file: Path | None = None,
+    own_files: Sequence[Path] = (),
 ) -> Any:
     """Cache what depends on the program, one polity, the `SHARED_FILES` and those ``also`` given.
 
     So after a change to the record, a table of all polities needs only the rows that differ. What
-    rests on a user's ``own_file`` is kept in their own folder.
+    rests on a user's ``own_files`` is kept in their own folder.
     """
     sources = " ".join(map(shipped_digest, (LIBRARY / polity_id, *also)))
     folders = []
-    if own_file:
-        sources += f" {digest([own_file])}"
+    if own_files:
+        sources += f" {digest(own_files)}"
         folders.append(cache_folder() / "merged")
         if is_shared():  # its wording differs
             table += "-shared"
@@ -76,7 +82,8 @@ def cached_row(
 def cached_for_user(polity_id: str, own_files: Sequence[Path], compute: Callable[[], Any]) -> Any:
     """Cache what is derived from a polity and a user's files; only their own folder gets it."""
     sources = digest([*files_in(LIBRARY / polity_id), *own_files])
-    heading = f"{_reading_code_digest()} {sources} {_checksum(ascii(own_files))}\n"
+    # The whole program counts, since an old file is read with the parser and the importers.
+    heading = f"{_program_digest()} {sources} {_checksum(ascii(own_files))}\n"
     return _cached(polity_id, heading, compute, [cache_folder() / "merged"])
 
 
@@ -192,7 +199,7 @@ class CacheKey(NamedTuple):
 def cache_key() -> CacheKey:
     """Return the key of this installation, with the user's own records and polls as they are."""
     own_files = [*user_folder().glob("records/*.yaml"), *user_folder().glob("polls/**/*.csv")]
-    own = digest(sorted(own_files))
+    own = digest(sorted([*own_files, *outdated_user_files()]))
     return CacheKey(__version__, _program_digest(), shipped_digest(LIBRARY), own)
 
 

@@ -194,9 +194,11 @@ def user_classes_file() -> Path:
 
 
 def outdated_user_files() -> list[Path]:
-    """Return the files that format 1 kept in the user's folder, which nothing reads."""
-    patterns = ("governments.csv", "chambers.csv", "cases/[!.]*.yaml")
-    return [path for pattern in patterns for path in sorted(user_folder().glob(pattern))]
+    """Return the files in the user's folder where format 1 kept them, for ``migrations``."""
+    folder = user_folder()
+    tables = [folder / "governments.csv", folder / "chambers.csv"]
+    cases = folder.glob("cases/[!.]*.yaml") if (folder / "cases").is_dir() else ()
+    return [*filter(Path.is_file, tables), *sorted(cases, key=lambda path: path.stem)]
 
 
 def misnamed_user_records() -> dict[Path, Path]:

@@ -19,13 +19,17 @@ from formateur.version import __version__
 PACKAGED = Path(__file__).resolve().parents[2] / "library"
 MANIFEST, STATE_FILE, CACHE_NAME = "record.json", "state.json", "cached"
 OVERRIDE = "FORMATEUR_RECORD"  # an environment variable: packaged, installed, or a folder
-RECORD_FORMAT = 3  # of a whole record; 2 had sentences in its files, and audits
+RECORD_FORMAT = 3  # of a whole record
 FOLDER_NAME = re.compile(r"\d{4}-\d\d-\d\d-[0-9a-f]{8}")
 UNREADABLE = (OSError, ValueError, KeyError, TypeError)
 
 
 class OutdatedRecordError(ValueError):
     """A record that version 1 installed or published."""
+
+
+class NewerRecordError(ValueError):
+    """A record in a format that only a later version reads."""
 
 
 class Release(NamedTuple):
@@ -70,6 +74,8 @@ def read_release(folder: Path) -> Release:
     manifest = json.loads((folder / MANIFEST).read_bytes())
     if manifest["format"] < RECORD_FORMAT:
         raise OutdatedRecordError(folder)
+    if manifest["format"] > RECORD_FORMAT:
+        raise NewerRecordError(folder)
     day = date.fromisoformat(manifest["date"])
     return Release(folder, day, manifest["format"], manifest.get("sha256", {}))
 
@@ -88,7 +94,7 @@ def read_state(store: Path) -> StoreState:
 def read_installed(folder: Path) -> Release:
     """Read an installed release; raise one of ``UNREADABLE`` unless it is whole and readable."""
     release = read_release(folder)
-    if release.format != RECORD_FORMAT or release.checksums != _checksums(folder):
+    if release.checksums != _checksums(folder):
         raise ValueError(folder)
     return release
 
@@ -136,9 +142,11 @@ def open_release(store: Path) -> Release:
             "The installed record was made for Formateur 1",
             "get a newer one, or end this notice: formateur update --from record, or packaged",
         )
+    except NewerRecordError:
+        return _fall_back("The installed record has a newer format", "install a newer Formateur")
     except UNREADABLE:
         return _fall_back(
-            "The installed record is damaged, or of another format",
+            "The installed record is damaged",
             "get it again, or go back: formateur update --from record, previous or packaged",
         )
     if release.folder == PACKAGED:
@@ -157,6 +165,9 @@ def _read_override(override: str) -> Release:
         return read_release(PACKAGED if override == "packaged" else Path(override).resolve())
     except OutdatedRecordError:
         return _fall_back(f"{OVERRIDE}: {override!r} was made for Formateur 1", "name a newer one")
+    except NewerRecordError:
+        reason = f"{OVERRIDE}: {override!r} has a newer format"
+        return _fall_back(reason, "install a newer Formateur")
     except UNREADABLE:
         remedy = f"set it to packaged, installed, or a folder with a {MANIFEST}"
         return _fall_back(f"{OVERRIDE}: {override!r} is no record", remedy)

@@ -37,8 +37,7 @@ class MergedEvent:
     Attributes
     ----------
     file, position, line
-        Its file, its index among that file's ``events``, and its line. A sentence may give several
-        events of one position.
+        Its file, its index among that file's ``events``, and its line.
     kind, text
         Its key in a file, and what it says.
     sources
@@ -49,6 +48,8 @@ class MergedEvent:
         The errors that make it invalid.
     reference
         The name by which it can be corrected.
+    old_file
+        The file of an earlier version that has it at that ``line``, until it is moved to ``file``.
     """
 
     file: str
@@ -62,6 +63,7 @@ class MergedEvent:
     reason: str = ""
     problems: tuple[Problem, ...] = ()
     reference: str = ""
+    old_file: str = ""
 
     @classmethod
     def from_data(cls, data: dict[str, Any]) -> Self:

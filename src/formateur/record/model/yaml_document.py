@@ -80,6 +80,10 @@ class Document:
             warning,
         )
 
+    def locate(self, problem: Problem) -> Problem:
+        """Return a problem with the file in which the user finds it, if this joins several."""
+        return problem
+
     def describe_path(self, path: KeyPath) -> str:
         """Format a path for a message, with ``ballots`` and ``amendments`` named by their id."""
         named: list[str | int] = []

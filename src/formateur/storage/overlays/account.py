@@ -34,10 +34,11 @@ def describe_events(
         entry, document = pending.entry, pending.overlay.document
         situation = at_end_of(polity.range_on(max(entry.day, polity.begins)))
         quoted = _quote(pending.other, situation)
+        place = document.locate(document.problem(("events", pending.position), ""))
         yield MergedEvent(
             document.name,
             pending.position,
-            document.place(("events", pending.position))[0],
+            place.line,
             entry.day,
             entry.event.kind,
             _describe(entry, situation),
@@ -46,9 +47,10 @@ def describe_events(
             pending.reason and f"{sentence(pending.reason)} {quoted}".strip(),
             tuple(
                 replace(problem, message=f"{problem.message}. {quoted}") if quoted else problem
-                for problem in pending.problems
+                for problem in map(document.locate, pending.problems)
             ),
             entry.event.reference,
+            old_file="" if place.file == document.name else place.file,
         )
 
 

@@ -119,7 +119,14 @@ class _Content:
 
 @lru_cache(maxsize=MAX_MERGES)
 def _merge_once(base: Polity, contents: tuple[_Content, ...]) -> Polity:
-    return _merge(base, [content.document for content in contents])[0]
+    documents = [content.document for content in contents]
+    try:
+        return _merge(base, documents)[0]
+    except RecordError as error:
+        problems = list(error.problems)
+        for document in documents:
+            problems = [document.locate(problem) for problem in problems]
+        raise RecordError(problems) from None
 
 
 def published_problems(base: Polity) -> list[Problem]:

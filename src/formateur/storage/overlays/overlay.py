@@ -15,9 +15,11 @@ from formateur.record.model.schema import OverlayFile
 from formateur.record.model.yaml_document import Document
 from formateur.storage.documents import validate_file
 from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.old_files import upgrade
 from formateur.storage.overlays.identities import Identities, Renaming
 
-# The records of version 1.0, which did not write ``seen``, ended between these days.
+# For an event without ``seen``: every author's library reached the first of these days. A record
+# that ends by the second has not grown since the first release.
 FIRST_RELEASE = date(2026, 10, 13), date(2026, 11, 29)
 
 
@@ -29,7 +31,7 @@ def read_overlay(file: Path | Document) -> OverlayFile:
     RecordError
         If the file is not an overlay or violates the schema.
     """
-    document = read_yaml(file) if isinstance(file, Path) else file
+    document = upgrade(read_yaml(file)) if isinstance(file, Path) else file
     if not document.data.get("events"):
         document = replace(document, data={**document.data, "events": []})
     return validate_file(document, OverlayFile, "overlay")

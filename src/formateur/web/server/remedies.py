@@ -40,14 +40,13 @@ REMEDIES = {
 COMMAND = re.compile(
     r"(?:\bformateur (?:add|brief|check|list|new|read|update)\b|(?<![\w-])--[a-z])(?![^“]*”)"
 )
-UPGRADE = "formateur check --fix"  # a step of installing version 2, for which no page has a control
 CLAUSE_START = re.compile(r"(?=; )|(?<=\.)(?=\s)")
 
 
 def for_browser(message: str) -> str:
-    """Return a ``message`` without the commands and options, but for `UPGRADE`."""
+    """Return a ``message`` without the commands and options."""
     for pattern, remedy in REMEDIES.items():
         message = re.sub(pattern, remedy, message)
     problem, *clauses = CLAUSE_START.split(message)
-    kept = [clause for clause in clauses if UPGRADE in clause or not COMMAND.search(clause)]
+    kept = [clause for clause in clauses if not COMMAND.search(clause)]
     return problem + "".join(kept)

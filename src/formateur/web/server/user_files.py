@@ -11,13 +11,15 @@ from formateur.record.catalog.library import (
     LIBRARY,
     is_library_polity,
     library_polities,
+    outdated_user_files,
     polity_id_of,
     user_folder,
     user_record,
 )
 from formateur.storage.formats.yaml_reader import MAX_BYTES
+from formateur.storage.old_files import own_files
 
-HEADER_KEY = re.compile(r"""(?am)^(formation|polity|constitution): *["']?([\w-]+)""")
+HEADER_KEY = re.compile(r"""(?am)^(formation|overlay|polity|case|constitution): *["']?([\w-]+)""")
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +61,7 @@ class UserFile:
     def version(self) -> str:
         """Return a hash of its content, the files that are read with it, and the record's name."""
         folder, rules = self.path.parent, f"{_read_header(self.path).get('constitution')}.yaml"
-        related = (user_record(self.place), folder / rules, folder.parent / "constitutions" / rules)
+        related = (*own_files(self.place), folder / rules, folder.parent / "constitutions" / rules)
         texts = [*map(_read_text, (self.path, *related))]
         return sha256(repr([LIBRARY, texts]).encode()).hexdigest()[:16]
 
@@ -95,11 +97,15 @@ class UserFiles:
 
 
 def _own_formations() -> dict[str, Path]:
-    return {path.stem: path for path in (user_folder() / "formations").glob("[!.]*.yaml")}
+    old = [path for path in outdated_user_files() if "formation" in _read_header(path)]
+    return {path.stem: path for path in (*old, *user_folder().glob("formations/[!.]*.yaml"))}
 
 
 def _read_header(path: Path) -> dict[str, str]:
-    return dict(HEADER_KEY.findall(_read_text(path)))
+    header = dict(HEADER_KEY.findall(_read_text(path)))
+    if "case" in header:  # format 1 had one key for both
+        header["polity" if "overlay" in header else "formation"] = header["case"]
+    return header
 
 
 def _read_text(path: Path) -> str:

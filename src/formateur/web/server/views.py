@@ -28,7 +28,6 @@ from formateur.report.listings.newer_reports import confirmation, report_counts,
 from formateur.report.wording.assemble import authors_of
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity
-from formateur.storage.formats.versions import SentencesInFileError
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_cache import own_fault
 from formateur.web.addresses import day_page
@@ -156,9 +155,6 @@ class PlaceView:
             record = _load(draft)
         except (FormateurError, OSError) as error:
             tools.problems = _describe_problems(error)
-            if isinstance(error, SentencesInFileError) and file.path == user_record(file.place):
-                tools.problems = [*tools.problems, "Until then, this page leaves out your events."]
-                return library_polity(file.place), None
             if self.valid_text is None:
                 raise
             name = file.place if file.is_overlay else str(file.path)
