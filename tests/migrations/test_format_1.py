@@ -96,7 +96,7 @@ def test_its_keys_keep_their_meaning() -> None:
     situation = fm.load("arcadia-2020.yaml").on("2020-06-02")
     assert (situation.cabinet.status, situation.head_of_state) == ("acting", "rex")
     assert situation.state.dissolution is not None
-    assert [str(entry.what.due.day) for entry in situation.schedule] == ["2024-01-05"]
+    assert [str(entry.what.due) for entry in situation.schedule] == ["2024-01-05"]
     assert situation.procedure.motions["topple"].kind == "censure"
 
 

@@ -110,6 +110,25 @@ def test_two_overlays_may_give_one_id_to_different_sources() -> None:
     assert (titles[0], titles[-1]) == ("Another report", "A report")
 
 
+def test_a_table_may_have_been_through_a_spreadsheet() -> None:
+    before = fm.load("Austria").merged
+    write("chambers.csv", "\ufeff" + CHAMBERS.replace("as_of", "As of").replace(",", ";").lower())
+    assert fm.load("Austria").merged == before
+
+
+def test_old_files_are_joined_to_a_record_that_exists() -> None:
+    before = kinds()
+    user_record("austria").parent.mkdir()
+    event = "- 2025-12-20: 'Note: later'\n  unchecked: true\n"
+    write("records/austria.yaml", f"format: 2\noverlay: mine\npolity: austria\nevents:\n{event}")
+    assert kinds() == [*before, "incident"]
+    assert command("check --fix Austria")[0] == 0
+    assert (kinds(), "Note: later" in stored()["records/austria.yaml.bak"]) == (
+        [*before, "incident"],
+        True,
+    )
+
+
 def test_a_cached_row_follows_an_old_file() -> None:
     def cached_head() -> str:
         return cached_for_polity("head", "slovakia", lambda polity: polity.on().government.head)

@@ -12,6 +12,6 @@ and only when it meets an old file.
 ``old_folder``     finds what format 1 kept in the user's folder
 ``old_tables``     makes events of the rows of ``governments.csv`` and ``chambers.csv``
 ``own_record``     joins all that a user has stored on one polity into one overlay
-``rewriting``      converts files on disk, with their backups
+``rewriting``      converts files on disk, each after a copy by ``backups``
 ================== ================================================================================
 """

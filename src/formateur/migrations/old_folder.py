@@ -96,7 +96,7 @@ def _read_folder(versions: Sequence[tuple[Path, int, int]]) -> OldFolder:
 def _add_table(folder: OldFolder, path: Path, content: bytes) -> None:
     for row in _read_rows(path, content):
         name = row.cells.get("country", "")
-        if code := name if name in countries() else code_of(name):
+        if code := name.upper() if name.upper() in countries() else code_of(name):
             folder.rows.setdefault(country(code).slug, []).append(row)
         else:
             message = f"there is no country {name!r}; give its name or its ISO code"
@@ -105,14 +105,18 @@ def _add_table(folder: OldFolder, path: Path, content: bytes) -> None:
 
 def _read_rows(path: Path, content: bytes) -> Iterator[TableRow]:
     required = REQUIRED_COLUMNS[path.name]
-    for block in read_sheet(content, str(path)).blocks(lambda name: name.lower() in required):
-        columns = [heading.lower() for heading in block.headings]
+    for block in read_sheet(content, str(path)).blocks(lambda name: _column(name) in required):
+        columns = [*map(_column, block.headings)]
         if missing := [column for column in required if column not in columns]:
             line = min(block.rows, default=1)
             raise RecordError([Problem(str(path), line, 1, missing[0], "this column is missing")])
         for line, row in block.body.items():
             cells = dict.fromkeys(columns, "") | dict(zip(columns, row, strict=False))
             yield TableRow(path, line, cells, None if block.fits(row) else block.misfit(line))
+
+
+def _column(heading: str) -> str:
+    return re.sub(r"[ -]", "_", heading.lower())
 
 
 def _add_case(folder: OldFolder, path: Path, text: str) -> None:

@@ -67,7 +67,7 @@ def add_rows(draft: FileDraft, written: Sequence[TableRow]) -> Iterator[tuple[Fi
             addition = _addition(group, make_event, draft)
         except RecordError:
             raise
-        except FormateurError as error:
+        except FormateurError as error:  # such as a day before the record begins
             raise RecordError([group[0].problem("row", str(error))]) from None
         if addition:
             draft = draft.add(addition)

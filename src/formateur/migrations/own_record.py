@@ -16,7 +16,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from formateur.editing.writing import Addition, Data, FileDraft, new_overlay_text
-from formateur.errors import Problem
+from formateur.errors import FormateurError, Problem, RecordError, file_error
 from formateur.migrations.documents import upgrade_overlay
 from formateur.migrations.old_folder import TableRow, old_folder
 from formateur.migrations.old_tables import add_rows
@@ -66,7 +66,7 @@ def upgrade_own_record(polity_id: str, files: Sequence[Path]) -> Upgraded:
 
 
 @lru_cache(maxsize=16)  # a server opens the record for each page
-def _join(polity_id: str, files: tuple[Path, ...], _version: str) -> Upgraded:
+def _join(polity_id: str, files: Sequence[Path], _version: str) -> Upgraded:
     path, folder = user_record(polity_id), old_folder()
     originals = [file for file in files if file != path]
     if path not in files:
@@ -76,9 +76,14 @@ def _join(polity_id: str, files: tuple[Path, ...], _version: str) -> Upgraded:
         originals.insert(0, path)
     read_overlay(first)
     record = JoinedRecord(FileDraft(polity_id, path, None, first.text))
-    record.add_tables(folder.rows.get(polity_id, []))
-    for overlay in folder.overlays.get(polity_id, ()):
-        record.add_overlay(read_yaml(overlay))
+    try:
+        record.add_tables(folder.rows.get(polity_id, []))
+        for overlay in folder.overlays.get(polity_id, ()):
+            record.add_overlay(read_yaml(overlay))
+    except RecordError:
+        raise
+    except FormateurError as error:  # nothing can be appended to a section in brackets
+        raise file_error(path, str(error).removeprefix(f"{path}: ")) from None
     joined = record.draft.document
     keys, values = {**joined.key_places}, {**joined.value_places}
     document = JoinedDocument(
