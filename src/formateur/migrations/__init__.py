@@ -5,7 +5,7 @@ the first write to it. The rest of the program calls this package through ``stor
 and only when it meets an old file.
 
 ================== ================================================================================
-``documents``      upgrades one YAML file: first from format 1, then its sentences
+``upgrading``      upgrades one YAML file: first from format 1, then its sentences
 ``format_1``       the keys that format 2 has renamed or moved
 ``format_1_ids``   the records, people and parties that an overlay of format 1 names
 ``sentences``      events that are written as sentences, as versions 0.1 to 1.1 did

@@ -17,9 +17,9 @@ from pathlib import Path
 
 from formateur.editing.writing import Addition, Data, FileDraft, new_overlay_text
 from formateur.errors import FormateurError, Problem, RecordError, file_error
-from formateur.migrations.documents import upgrade_overlay
 from formateur.migrations.old_folder import TableRow, old_folder
 from formateur.migrations.old_tables import add_rows
+from formateur.migrations.upgrading import upgrade_overlay
 from formateur.record.catalog.cache import digest
 from formateur.record.catalog.library import user_folder, user_record
 from formateur.record.model.event import entries_of

@@ -49,7 +49,7 @@ def upgrade(
     """
     if not is_outdated(document):
         return document
-    from formateur.migrations.documents import upgrade_document
+    from formateur.migrations.upgrading import upgrade_document
 
     return upgrade_document(document, other_files, base)
 
