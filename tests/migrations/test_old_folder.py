@@ -185,6 +185,7 @@ def test_an_interrupted_conversion_loses_nothing_and_counts_nothing_twice(
         ("governments.csv", "2025-12-01", "2025-13-01"),
         ("governments.csv", "spo;ovp,", "spo,ovp,,"),
         ("chambers.csv", "83,2025", "many,2025"),
+        ("chambers.csv", "ovp,83", ",83"),
         ("chambers.csv", "spo,100", "spo,99"),
         (CASE, "seats go from", "seats fly from"),
         (CASE, "resigns: {who", "resings: {who"),

@@ -104,6 +104,8 @@ def _cell_problems(rows: Sequence[Row]) -> Iterator[Problem]:
         for column in ("seats", "members"):
             if column in row.cells and not row[column].isdecimal():
                 yield row.problem(column, f"{row[column]!r} is no whole number")
+        if "seats" in row.cells and not row["party"]:
+            yield row.problem("party", "is empty; fill it in, or delete the row")
 
 
 def _comparisons(rows: Sequence[Row], draft: FileDraft) -> Iterator[tuple[list[Row], MakeEvent]]:
