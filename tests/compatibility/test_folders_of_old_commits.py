@@ -18,6 +18,7 @@ from formateur.editing.change_log import damaged_lines, read_history
 from formateur.editing.table_rows import Row
 from formateur.editing.undo import undo_change
 from formateur.editing.writing import FileDraft
+from formateur.export.world import polities_with_own
 from formateur.importers.contact import read_contact
 from formateur.importers.offer_decisions import head_statements, standing_decisions
 from formateur.mcp import build_server
@@ -29,6 +30,8 @@ from formateur.storage.old_files import own_polities
 from formateur.storage.party_aliases import read_aliases
 from formateur.storage.poll_files import user_polls
 from formateur.storage.publication import record_archive
+from formateur.web.fingerprint import fingerprint
+from formateur.web.search import added_entries
 from formateur.web.server.offers import read_offers
 from formateur.web.server.update_job import UpdateRun
 from helpers.command_line import printed, run_command
@@ -214,6 +217,8 @@ def test_lists_assistants_exports_and_archives_have_the_events(written: dict[Pat
     answer = asyncio.run(build_server(None).call_tool("brief", question))
     assert "SPD left" in answer.content[0].text
     assert "example.org/spd" in printed("export Germany --date 2025-11-03 --format json")
+    assert [polity.id for polity in polities_with_own() if polity.merged] == [*counted()]
+    assert ("Maria Muster",) in [entry.names for entry in added_entries()]
     published = record_archive(fm.load("Germany").ends, with_own=True).files
     assert b"cabinet: {parties: [spd], do: leave}" in published["germany/published-01.yaml"]
     assert stored() == written
@@ -233,7 +238,18 @@ def test_the_browser_shows_the_events_and_its_first_save_converts(
             assert written.items() <= stored().items()
             form = {"page": "slovakia", "event": "Note: a walk", "day": "2025-12-01"}
             reply = client.post("keep", data=form | {"source": "https://example.org/walk"})
+            request = read_history(user_record("slovakia"))[0].request
+            saved = client.get("slovakia.html", params={"saved": request}).text
     assert reply.status_code == 303
+    assert "backup: slovakia-2023-10-25.yaml.bak" in saved
     assert len(counted()["slovakia"]) == 2
     (change,) = read_history(user_record("slovakia"))
     assert (change.is_saved, change.backups) == (True, ["slovakia-2023-10-25.yaml.bak"])
+
+
+@pytest.mark.parametrize("commit", [FORMAT_1])
+def test_a_review_names_the_old_file_and_a_page_follows_it() -> None:
+    assert "(governments.csv, line 4)" in " ".join(printed("check Japan").split())
+    before = fingerprint("japan")
+    Path("governments.csv").unlink()
+    assert fingerprint("japan") != before

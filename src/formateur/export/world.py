@@ -20,7 +20,6 @@ from formateur.record.catalog.library import (
     constitution_files,
     library_polities,
     polity_id_of,
-    user_record,
 )
 from formateur.record.derived.deals import portfolios_in
 from formateur.record.events import (
@@ -48,6 +47,7 @@ from formateur.report.world.query import Query, parse_conditions, select, sort_r
 from formateur.report.world.rows import FORMATION_TABLES, plain_cells
 from formateur.storage.endings import cabinet_endings
 from formateur.storage.files import load_polity, read_document
+from formateur.storage.old_files import own_polities
 from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_folder import PolityFolder
@@ -471,8 +471,8 @@ def _rows_of(table: str, polity: Polity) -> Iterator[Row]:
 
 def polities_with_own(overlays: Iterable[Path] = ()) -> list[Polity]:
     """Load each polity on which the user has a record or one of these overlays; see `load`."""
-    files: dict[str, list[Path]] = {}
-    for path in (*filter(Path.is_file, map(user_record, library_polities())), *overlays):
+    files: dict[str, list[Path]] = {polity_id: [] for polity_id in own_polities()}
+    for path in overlays:
         polity_id = polity_id_of(read_overlay(read_document(path)).polity)
         files.setdefault(polity_id, []).append(path)
     return [load_polity(polity_id, overlays=paths) for polity_id, paths in files.items()]

@@ -18,6 +18,7 @@ from formateur.record.catalog.library import (
     fetched_poll_file,
     is_library_polity,
     library_polities,
+    outdated_user_files,
     user_checks_file,
     user_classes_file,
     user_inbox_file,
@@ -40,7 +41,7 @@ def fingerprint(scope: str, *arguments: object) -> str:
     own_files += tuple(map(fetched_poll_file, polities))
     own_files += tuple(map(user_inbox_file, polities))  # only the server's pages show reports
     if polities:
-        own_files += (user_checks_file(),)
+        own_files += (user_checks_file(), *outdated_user_files())
     if scope == ALL and polities:
         own_files += (user_classes_file(),)
     own = digest(path for path in own_files if path.is_file())

@@ -26,11 +26,11 @@ from formateur.record.catalog.library import (
     library_formations,
     library_polities,
     polity_id_of,
-    user_record,
 )
 from formateur.report.document.messages import phrase
 from formateur.report.world.query import region_names
 from formateur.storage.files import load_or_library
+from formateur.storage.old_files import own_polities
 from formateur.web.addresses import year_address
 from formateur.web.search_names import PastActor, PolityNames, SearchedParty, polity_names
 from formateur.web.search_places import place_contents
@@ -320,7 +320,7 @@ def _in_their_time(actors: Iterable[tuple[str, PastActor]]) -> Iterator[SearchEn
 
 def added_entries() -> Iterator[SearchEntry]:
     """Yield the people and parties that only the user's own records have."""
-    for polity_id in (name for name in library_polities() if user_record(name).is_file()):
+    for polity_id in own_polities():
         polity = load_or_library(polity_id)
         for overlay in polity.on(polity.ends).period.overlays.values():
             names = {key: item.name for key, item in (overlay.people | overlay.parties).items()}

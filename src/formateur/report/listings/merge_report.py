@@ -47,7 +47,7 @@ def _row(number: int, event: MergedEvent) -> Row:
         "event": event.text,
         "status": str(event.status),
         "reason": event.reason,
-        "file": event.file,
+        "file": event.old_file or event.file,
         "line": event.line,
     }
 
@@ -58,7 +58,7 @@ def _line(number: int, event: MergedEvent) -> Sentence:
         number=str(number),
         date=format_day(event.day),
         text=event.text,
-        file=Path(event.file).name,
+        file=Path(event.old_file or event.file).name,
         line=str(event.line),
         reason=event.reason,
     )

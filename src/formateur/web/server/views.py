@@ -21,13 +21,14 @@ from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.news.keywords import kind_of_news
 from formateur.polling.typed_poll import looks_like_poll
-from formateur.record.catalog.library import library_polities, user_record
+from formateur.record.catalog.library import library_polities
 from formateur.record.polity import Period, Polity, Situation
 from formateur.report.answers.assumptions import assume, is_typed
 from formateur.report.listings.newer_reports import confirmation, report_counts, reports_section
 from formateur.report.wording.assemble import authors_of
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity
+from formateur.storage.old_files import own_polities
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_cache import own_fault
 from formateur.web.addresses import day_page
@@ -71,8 +72,7 @@ CORRECTABLE_DAYS = 15  # with events, in the list to choose from
 
 def site_files(page: Page, url: str | None) -> dict[str, bytes]:
     """Return the files of a page of the site by their names."""
-    own = (name for name in library_polities() if user_record(name).is_file())
-    faults = [for_browser(fault) for fault in map(own_fault, own) if fault]
+    faults = [for_browser(fault) for fault in map(own_fault, own_polities()) if fault]
     templates().globals.update(is_served=True, own_faults=faults, report_counts=report_counts())
     try:
         return dict(page.files(url))
