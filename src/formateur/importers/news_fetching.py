@@ -8,7 +8,6 @@ cached once its page has settled, so the next run asks only for two weeks and fo
 import os
 from collections import defaultdict
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import cached_property, partial
@@ -24,7 +23,8 @@ from formateur.importers.parsing import Limits, ParseError
 from formateur.news.triage import load_triage, polity_of_news
 from formateur.record.catalog.cache import read_download, store_download
 from formateur.record.catalog.library import LIBRARY, POLITY_FILE, read_data
-from formateur.storage.inbox import NewsReport, add_reports, polities_with_inbox, replace_links
+from formateur.storage.inbox import NewsReport, add_reports
+from formateur.storage.old_files import forget_feed_key
 from formateur.version import __version__
 
 UNWRITTEN_DAYS = 2  # the latest, for which no page or an empty one is no fault
@@ -66,7 +66,7 @@ class NewsFetch:
         self._read_current_events(Wiki(self.client, wikipedia_api(mirror)))
         for name, address in name_feeds(feeds or os.environ.get("FORMATEUR_FEEDS", "").split()):
             self.client.progress(f"reading {name} …")
-            _forget_keys(address)
+            forget_feed_key(address.without_key)
             fetched = fetch_feed(address, self.client, self.today)
             try:
                 self._keep(self._flag(fetched.items))
@@ -221,10 +221,3 @@ def name_feeds(feeds: Sequence[str]) -> list[tuple[str, FeedAddress]]:
             name = address.host
         named.append((name, address))
     return named
-
-
-def _forget_keys(address: FeedAddress) -> None:
-    """Take a feed's key out of any link in the inbox that still has it."""
-    for polity_id in polities_with_inbox():
-        with suppress(FormateurError):  # a damaged inbox is named when a report is added
-            replace_links(polity_id, address.without_key)

@@ -10,6 +10,7 @@ from datetime import date
 
 from pydantic import ValidationError
 
+from formateur.migrations.format_1_parties import todays_party
 from formateur.migrations.text_edits import EditedText
 from formateur.record.events import GovernmentChange
 from formateur.record.model.schema import OverlayFile
@@ -84,7 +85,8 @@ def _todays_id(reference: Reference, situation: Situation, first_day: date) -> s
         return person
     if reference.kind not in (*PARTIES, *ANYBODY):
         return None
-    matches = situation.party_names.find(name)  # a joint group that was one party may be a bloc
+    # A joint group that was one party may be a bloc.
+    matches = situation.party_names.find(todays_party(situation.polity.id, name))
     return matches[0] if len(matches) == 1 else None
 
 

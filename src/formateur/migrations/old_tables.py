@@ -14,8 +14,10 @@ from formateur.editing.writing import Addition, Data, FileDraft
 from formateur.errors import FormateurError, OpenQuestionError, Problem, RecordError
 from formateur.importers.row_names import RowNames
 from formateur.importers.updates import RowComparison
+from formateur.migrations.format_1_parties import todays_party
 from formateur.migrations.old_folder import TableRow
 from formateur.record.model.event import Subject
+from formateur.record.polity import Situation
 from formateur.storage.formats.cell_values import find_date_order, parse_count, parse_last_day
 from formateur.storage.polities import base_polity
 
@@ -150,7 +152,9 @@ def _day_of(row: Row) -> date:
 def _addition(rows: list[Row], make_event: MakeEvent, draft: FileDraft) -> Addition | None:
     """Return what ``rows`` add to a ``draft``; None if the record of their day says the same."""
     situation = draft.on(_day_of(rows[0]))
-    if "seats" not in rows[0].cells:
+    if "seats" in rows[0].cells:
+        rows = [part for row in rows for part in _seats_by_todays_party(row, situation)]
+    else:
         rows = [_with_known_parties(RowNames(rows[0], situation))]
     comparison = OldRowComparison(rows, draft, situation)
     event = make_event(comparison)
@@ -162,11 +166,42 @@ def _addition(rows: list[Row], make_event: MakeEvent, draft: FileDraft) -> Addit
 
 def _with_known_parties(names: RowNames) -> Row:
     """Return a government's row with the ids of its parties; format 1 ignored any other name."""
-    cells = dict(names.row.cells)
+    cells, situation = dict(names.row.cells), names.current
     for column in PARTY_COLUMNS:
         parties = []
         for name in filter(None, names.row[column].split(";")):
-            parties += names.matches(name.strip())
+            for party in names.matches(todays_party(situation.polity.id, name.strip())):
+                parties += _seated_partners(party, situation) or [party]
         is_list = column in ("cabinet", "support")
         cells[column] = ";".join(parties) if is_list or len(parties) == 1 else ""
     return replace(names.row, cells=cells)
+
+
+def _seats_by_todays_party(row: Row, situation: Situation) -> list[Row]:
+    """Return a row of seats under today's id, or one row for each partner of a joint party.
+
+    Format 1 had the CDU/CSU as one party. Its seats are divided as on record if their sum is
+    unchanged. Otherwise nobody knows how they are divided, and the party stays one.
+    """
+    party = todays_party(situation.polity.id, row["party"])
+    is_renamed = party != row["party"]
+    if party not in (situation.period.known_parties if is_renamed else situation.parties):
+        return [replace(row, cells={**row.cells, "party": party})]  # it is matched by its names
+    seats = {party: int(row["seats"])}
+    if row["chamber"] != "upper" and not row["election"]:
+        divided = {key: situation.lower_seats_of(key) for key in _seated_partners(party, situation)}
+        if divided and sum(divided.values()) == seats[party]:
+            seats = divided
+    # The id said who was meant. A name beside it may be another party's today.
+    unnamed = {**row.cells, "name": "", "short": "", "wikidata": ""}
+    return [
+        replace(row, cells={**unnamed, "party": key, "seats": str(seats[key])}) for key in seats
+    ]
+
+
+def _seated_partners(party: str, situation: Situation) -> list[str]:
+    """Return the parties that hold the seats of a joint ``party``; none if it has them itself."""
+    partners = situation.period.known_parties[party].predecessors
+    if len(partners) < 2 or situation.lower_seats_of(party):
+        return []
+    return [*partners] if all(map(situation.lower_seats_of, partners)) else []

@@ -5,7 +5,7 @@ an old file is met.
 """
 
 from codecs import BOM_UTF8
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -136,3 +136,10 @@ def finish_conversion(written: Path, backups: dict[Path, Path]) -> None:
         from formateur.migrations.rewriting import finish
 
         finish(written, backups)
+
+
+def forget_feed_key(without_key: Callable[[str], str]) -> None:
+    """Clean the links that earlier versions have put into the inbox, with one feed's function."""
+    from formateur.migrations.inbox_links import remove_feed_key
+
+    remove_feed_key(without_key)

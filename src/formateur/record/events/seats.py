@@ -12,7 +12,6 @@ from formateur.constitution import engine
 from formateur.constitution.procedure import MAX_MEMBERS, Procedure
 from formateur.errors import ModelError
 from formateur.formatting import count, format_date, join_list
-from formateur.record.catalog.library import is_library_polity
 from formateur.record.descriptions import conjugate, describe_part
 from formateur.record.events.cabinet import CabinetChange, SideStated
 from formateur.record.model.event import Entry, EventBody, Subject, kind
@@ -452,14 +451,13 @@ class SeatsHeld(SeatList):
             return
         sides = [event for event in today if isinstance(event, CabinetChange | SideStated)]
         stated = {party for event in sides for party in event.parties}
-        is_shipped = is_library_polity(period.polity.id) and not entry.overlay
         for party in sorted({*self._splinters(inspection.builder.situation())} - stated):
             message = (
                 f"{party} is new, the governing parties lose seats, and its side is not stated; "
                 f"add for this day side: {{parties: [{party}], stands: unknown}} (or opposition), "
                 f"or cabinet: {{parties: [{party}], do: support}}"
             )
-            inspection.add("seats", party, message=message, key=True, warning=not is_shipped)
+            inspection.add("seats", party, message=message, key=True, warning=True)
 
     def _splinters(self, before: Situation) -> tuple[str, ...]:
         """Return the parties that may have split from the government since ``before``.
