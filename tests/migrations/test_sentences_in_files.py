@@ -255,6 +255,7 @@ def test_a_sentence_that_the_record_now_contradicts_takes_no_other_event_away() 
     with pytest.warns(BrokenFileWarning, match="only as a remark: .*germany.yaml:6:"):
         germany = fm.load("Germany")
     assert [event.kind for event in germany.merged] == ["statement", "cabinet"]
+    assert "does not fit the record" in germany.merged[0].text
     assert path.read_text("utf-8") == OVERLAY + LEAVES + unfit
 
 

@@ -131,7 +131,8 @@ def _as_remark(entry: Data, date_key: str, reason: str = "") -> Data:
     remark = _as_statement(entry, date_key)
     remark.pop("id", None)  # that of a pledge
     remark.pop("basis", None)
-    if reason:
+    if reason:  # its words alone would read as a fact that counts
+        remark["statement"] += " (This does not fit the record, and changes no answer.)"
         remark["note"] = f"{remark.get('note', '')} {reason}".strip()
     return remark
 

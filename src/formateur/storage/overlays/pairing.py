@@ -30,12 +30,12 @@ WINDOW_DAYS = 7  # by which two sources may differ on the day of one event
 DISPUTE_WINDOW_DAYS = 14  # a dispute has no exact first day
 CABINET_POSTS = re.compile(r"\b((cabinet|ministerial|government) (seats|posts)|portfolios)\b")
 MIN_DAYS_BETWEEN_ELECTIONS = 30  # Greece voted again after 35 days in 2023
-# The fields that are never compared: ids, wording and a coder's judgements.
+# The fields that are never compared: ids, wording and their author's judgements.
 DETAILS = {
     "id", "ids", "name", "aliases", "says", "firmness", "basis", "depth", "cite", "claims",
     "ballot", "of", "why", "result", "profile", "lasts",
 }  # fmt: skip
-# The kinds of which one coder may give more fields than another; only shared fields are compared.
+# The kinds of which one author may give more fields than another; only shared fields are compared.
 OPTIONAL_FIELDS = (
     events.HeldBallot,
     events.Act,
