@@ -253,3 +253,10 @@ def test_current_files_load_neither_the_migrations_nor_the_parser() -> None:
     arguments = [sys.executable, "-c", script]
     done = subprocess.run(arguments, capture_output=True, text=True, check=True)  # noqa: S603
     assert done.stdout == "[]\n"
+
+
+def test_cached_rows_are_read_without_loading_the_schema() -> None:
+    code = "import sys, formateur.storage.polity_cache; print(*sys.modules)"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603
+    assert "formateur.storage.old_files" in done.stdout.split()
+    assert "formateur.record.model.schema" not in done.stdout.split()

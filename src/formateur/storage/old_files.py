@@ -1,7 +1,7 @@
 """Read a user's files whichever version wrote them. This is the only way into ``migrations``.
 
 That package needs the parser and the importers, which are slow to load. So it is imported only when
-an old file is met.
+an old file is met. Nor does finding the files load the schema, which `list` would wait for.
 """
 
 from codecs import BOM_UTF8
@@ -12,8 +12,6 @@ from typing import TYPE_CHECKING, NamedTuple
 from formateur.errors import Problem
 from formateur.record.catalog.library import library_polities, outdated_user_files, user_record
 from formateur.record.model.yaml_document import Document
-from formateur.storage.formats.versions import is_outdated
-from formateur.storage.formats.yaml_reader import read_yaml
 
 if TYPE_CHECKING:
     from formateur.record.polity import Polity
@@ -47,6 +45,8 @@ def upgrade(
     RecordError
         If an old file is damaged.
     """
+    from formateur.storage.formats.versions import is_outdated
+
     if not is_outdated(document):
         return document
     from formateur.migrations.upgrading import upgrade_document
@@ -107,6 +107,9 @@ def read_own_record(polity_id: str) -> Upgraded:
     RecordError
         If one of them is damaged.
     """
+    from formateur.storage.formats.versions import is_outdated
+    from formateur.storage.formats.yaml_reader import read_yaml
+
     files = own_files(polity_id)
     if files == [user_record(polity_id)] and not is_outdated(document := read_yaml(files[0])):
         return Upgraded(document)
