@@ -1,4 +1,4 @@
-"""Everything that reads the files of earlier versions. No other package knows their formats.
+"""Everything that converts the files of earlier versions. Other packages only recognise them.
 
 An old file is upgraded in memory whenever it is read, and is converted on disk, with a backup, by
 the first write to it. The rest of the program calls this package through ``storage/old_files.py``,

@@ -298,8 +298,7 @@ def _interpret_election(sentence: TokenizedSentence, slots: Data) -> Interpretat
     is_announced = sentence.words[0] == "election" and len(results) > 1
     if not (is_announced or any("parties" in contestant for contestant, _ in results)):
         return  # "June 11" is no result
-    # A plus may also end a party's name: "NA+ 2".
-    if re.search(r"[+−±]\d|(?<![^\W\d])[+−±]\s+\d|\s[-–]\d", sentence.text):
+    if _has_signed_figure(sentence):
         raise ModelError("gains and losses cannot be counted; give each party's new figure")
     if _is_poll(sentence):  # `polling.typed_poll` reads those that can be assumed
         raise ModelError(
@@ -367,3 +366,13 @@ def upper_house_count(seats: Mapping[str, int], members: int) -> Data:
         )
     count = {"members": members, "seats": dict(seats), "chamber": UPPER}
     return count | {"not_listed": rest} if rest else count
+
+
+def _has_signed_figure(sentence: TokenizedSentence) -> bool:
+    """True for "SPD+ 5", but not for "NA+ 2", where the plus is a part of a party's name."""
+    text, situation = sentence.text, sentence.situation
+    for party in (*situation.period.known_parties.values(), *situation.parties.values()):
+        for name in (party.name, party.label, *party.aliases):
+            if name.endswith("+"):
+                text = text.replace(name, name.removesuffix("+"))
+    return bool(re.search(r"[+−±]\s*\d|\s[-–]\d", text))
