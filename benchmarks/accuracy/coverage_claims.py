@@ -6,11 +6,11 @@ from pathlib import Path
 
 import formateur as fm
 from formateur.forecasting.track_record import track_record
+from formateur.history.waits import all_waits
 from formateur.record.catalog.countries import country_of, sovereign_of
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.report.document.sections import Row, Table
 from formateur.report.listings.coverage import coverage_report
-from formateur.storage.waits import all_waits
 
 COVERAGE_PAGE = Path(__file__).resolve().parents[2] / "docs" / "explanation" / "record.md"
 LONG_WAIT_DAYS = 60

@@ -12,9 +12,9 @@ import csv
 from datetime import date
 from pathlib import Path
 
+from formateur.history.succession import polities
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.polity import Polity
-from formateur.storage.succession import polities
 
 SINCE_YEAR = 2000
 

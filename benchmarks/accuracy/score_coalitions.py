@@ -28,12 +28,12 @@ from itertools import combinations
 
 import formateur as fm
 from formateur.forecasting.track_record import track_record
+from formateur.history.succession import CabinetSpell, cabinets
 from formateur.record.catalog.countries import sovereign_of
 from formateur.record.catalog.library import library_polities
 from formateur.record.events import Agreement, Talks
 from formateur.report.document.sections import Row, Table
 from formateur.storage.polities import library_polity
-from formateur.storage.succession import CabinetSpell, cabinets
 
 KNOWN_FAULTS = {"IND", "IRQ", "NZL", "SRB", "ISR", "THA"}  # always in half A
 HALF_A_BELOW = 112  # of the 256 values of a digest's first byte

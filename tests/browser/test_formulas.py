@@ -35,6 +35,7 @@ from formateur.analysis.counts.outcome import (
 from formateur.analysis.divisions import REVERSED, Division
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.goals.members import MemberRange
+from formateur.history.succession import polities
 from formateur.record.polity import Situation
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import chamber_count
@@ -46,7 +47,6 @@ from formateur.report.polity.coalition_builder import (
     create_builder,
 )
 from formateur.storage.files import load_period
-from formateur.storage.succession import polities
 from formateur.voting.evaluation import Truth, evaluate_ballot, evaluate_condition
 from formateur.voting.rules import MostVotes
 from formateur.voting.tally import Action, Cell, Tally

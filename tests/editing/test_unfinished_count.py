@@ -15,11 +15,11 @@ from formateur.editing.add import Proposal, propose_event
 from formateur.editing.corrections import PossibleCorrectionError
 from formateur.editing.elections import read_election
 from formateur.editing.typed_events import ElectionResult, RecordEvent
+from formateur.history.succession import elections_of
 from formateur.record.events import Election
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.ballot_builder import create_votes
 from formateur.report.polity.coalition_builder import create_builders
-from formateur.storage.succession import elections_of
 from formateur.web.figures.seating import Seating
 
 pytestmark = pytest.mark.past_record

@@ -11,8 +11,8 @@ from pathlib import Path
 from packaged_record import GENERATED, require_packaged
 from schemas import FOLDER, KINDS, file_name, report_schema_text, schema_text
 
+from formateur.history.waits import WAITS_FILE, waits_file_text
 from formateur.storage.formats.atomic_write import save
-from formateur.storage.waits import WAITS_FILE, waits_file_text
 from report.test_golden import COMMANDS, current_text
 from report.test_golden import FOLDER as GOLDEN
 from storage.checks.test_malformed import FOLDER as MALFORMED

@@ -5,8 +5,8 @@ import re
 import pytest
 
 import formateur as fm
+from formateur.history.succession import elections_of
 from formateur.record.derived.bargaining import rounds_of_talks
-from formateur.storage.succession import elections_of
 from helpers.samples import POLITIES
 
 

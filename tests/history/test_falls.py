@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 
 import formateur as fm
+from formateur.history.succession import polities
 from formateur.record.events import ConfidenceVote
 from formateur.report.document.sections import SeatCount
-from formateur.storage.succession import polities
 
 
 def test_a_vote_from_general_knowledge_has_no_tally() -> None:

@@ -5,11 +5,11 @@ from datetime import date, timedelta
 import pytest
 
 import formateur as fm
+from formateur.history.succession import cabinets
+from formateur.history.waits import all_waits, library_waits
 from formateur.record.catalog.library import library_polities, polity_id_of
 from formateur.report.polity.polity_history import governments
 from formateur.storage.polities import library_polity
-from formateur.storage.succession import cabinets
-from formateur.storage.waits import all_waits, library_waits
 
 
 def deal_text(place: str, day: str) -> str:

@@ -4,9 +4,9 @@ import pytest
 
 import formateur as fm
 from formateur.analysis.assessment import assess
+from formateur.history.succession import cabinets
+from formateur.history.waits import library_waits, resulting_cabinets
 from formateur.storage.files import load_formation
-from formateur.storage.succession import cabinets
-from formateur.storage.waits import library_waits, resulting_cabinets
 from helpers.samples import sampled
 
 

@@ -7,8 +7,8 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
+from formateur.history.succession import parties_by_id
 from formateur.storage.polity_checks import polity_problems
-from formateur.storage.succession import parties_by_id
 
 Write = Callable[..., Path]
 POLITY = """\

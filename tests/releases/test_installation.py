@@ -14,11 +14,11 @@ import pytest
 from server_load import as_user, shared
 
 from formateur.cli import run
+from formateur.history.succession import polities
 from formateur.record.catalog.library import LIBRARY, RECORD_DATE, releases_folder, user_record
 from formateur.record.catalog.release import Release
 from formateur.releases.installation import Candidate
 from formateur.storage.archive import Archive
-from formateur.storage.succession import polities
 from helpers.samples import sampled
 from helpers.services import served
 

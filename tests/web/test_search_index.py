@@ -8,9 +8,9 @@ import pytest
 import formateur as fm
 from formateur.analysis.goals.vote_menu import countable_votes
 from formateur.forecasting.prediction import Prediction
+from formateur.history.succession import polities
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.storage.files import load_or_library
-from formateur.storage.succession import polities
 from formateur.web.addresses import published_days
 from formateur.web.search import main_entries, other_entries
 from formateur.web.search_names import polity_names

@@ -13,8 +13,8 @@ from datetime import timedelta
 
 import formateur as fm
 from formateur.cli import run
+from formateur.history.waits import all_waits
 from formateur.storage.files import load_period
-from formateur.storage.waits import all_waits
 
 COMMANDS = ["brief"] * 14 + ["why"] * 8 + ["coalitions"] * 4 + ["forecast"] * 4
 

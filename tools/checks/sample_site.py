@@ -8,12 +8,12 @@ import sys
 from datetime import date
 from pathlib import Path
 
+from formateur.history.waits import all_waits
 from formateur.news.article import open_article
 from formateur.news.reading import read_article
 from formateur.parallel import JobRunner, cpu_count
 from formateur.record.catalog.library import polity_id_of
 from formateur.storage.files import load_period
-from formateur.storage.waits import all_waits
 from formateur.web.addresses import day_page
 from formateur.web.redirects import Redirects
 from formateur.web.site.build import write_pages

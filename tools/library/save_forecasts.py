@@ -10,7 +10,7 @@ from packaged_record import require_packaged
 
 from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.saved import SAVED_FILE, SavedForecast, open_forecasts, save_forecasts
-from formateur.storage.succession import polities
+from formateur.history.succession import polities
 
 
 def main() -> None:

@@ -24,8 +24,8 @@ from formateur.forecasting.talk_stages import (
 )
 from formateur.forecasting.talks import SPREAD, log_days, wait_features
 from formateur.forecasting.weights import Weights
+from formateur.history.waits import all_waits
 from formateur.storage.polities import library_polity
-from formateur.storage.waits import all_waits
 
 Model = dict[str, float]
 VINTAGES = (1980, 1990, *range(2000, 2027, 2))

@@ -18,10 +18,10 @@ from formateur.forecasting.precedents import (
     years_between,
 )
 from formateur.forecasting.survival import SittingCabinet
+from formateur.history.succession import polities
+from formateur.history.waits import Wait, all_waits, resulting_cabinets
 from formateur.record.polity import Polity, Situation
 from formateur.storage.polities import library_polity
-from formateur.storage.succession import polities
-from formateur.storage.waits import Wait, all_waits, resulting_cabinets
 
 DAYS_PER_FORMATION = 8
 LAST_DAYS = 3  # of a formation, on which its outcome is mostly known

@@ -7,8 +7,8 @@ from typing import Any
 
 from formateur.analysis.stability import organized_parties
 from formateur.forecasting.posts import EXPONENT, expected_posts
+from formateur.history.succession import polities
 from formateur.record.derived.deals import ministry_custom, portfolios_in
-from formateur.storage.succession import polities
 
 UNSEEN_SINCE = date(2017, 1, 1)  # the exponent was fitted on earlier cabinets
 

@@ -19,9 +19,9 @@ from formateur.forecasting.record_features import Statements, formateur
 from formateur.forecasting.survival import LAST_STRETCH_YEARS
 from formateur.forecasting.talks import TalksForecast, own_waits
 from formateur.forecasting.weights import Weights, weights_on
+from formateur.history.waits import all_waits
 from formateur.record.model.commitment_terms import Firmness
 from formateur.storage.polities import library_polity
-from formateur.storage.waits import all_waits
 
 Row = dict[str, Any]  # plain data, as it travels from a worker
 DECIMALS = 4

@@ -20,8 +20,8 @@ from formateur.forecasting.progress import (
     chance_within_month,
 )
 from formateur.forecasting.weights import Weights, weights_on
+from formateur.history.waits import library_waits
 from formateur.record.replay.builder import StateBuilder
-from formateur.storage.waits import library_waits
 
 Outcome = Literal["government", "election", "open"]
 WEEKLY_UNTIL = 182  # days; after that, every fourth week of a wait is sampled

@@ -13,6 +13,15 @@ from formateur.constitution.procedure import Procedure
 from formateur.errors import UnknownNameError
 from formateur.export.data_package import source_cells, write_package
 from formateur.export.sqlite import write_database
+from formateur.history.endings import cabinet_endings
+from formateur.history.succession import (
+    CabinetSpell,
+    cabinets,
+    elections_of,
+    first_chamber_of,
+    parties_by_id,
+    person_of,
+)
 from formateur.record.catalog.countries import eu_memberships
 from formateur.record.catalog.library import (
     LIBRARY,
@@ -45,20 +54,11 @@ from formateur.report.world.polity_tables import TABLES as COMPARED
 from formateur.report.world.polity_tables import polity_tables, tables_of
 from formateur.report.world.query import Query, parse_conditions, select, sort_rows
 from formateur.report.world.rows import FORMATION_TABLES, plain_cells
-from formateur.storage.endings import cabinet_endings
 from formateur.storage.files import load_polity, read_document
 from formateur.storage.old_files import own_polities
 from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_folder import PolityFolder
-from formateur.storage.succession import (
-    CabinetSpell,
-    cabinets,
-    elections_of,
-    first_chamber_of,
-    parties_by_id,
-    person_of,
-)
 from formateur.voting.scalars import Source
 
 OWN_COLUMN = {"boolean": "true if events of the user's own have added or changed the row"}

@@ -42,6 +42,7 @@ from formateur.forecasting.talk_stages import named_leaders
 from formateur.forecasting.talks import TalksForecast
 from formateur.forecasting.track_record import track_record
 from formateur.forecasting.weights import Weights, weights_on
+from formateur.history.waits import SMALL_PARTY, Wait, all_waits
 from formateur.polling.electoral_law import (
     chamber_size,
     electoral_system_of,
@@ -65,7 +66,6 @@ from formateur.record.model.event import Entry
 from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Sitting, steps_deciding_on
-from formateur.storage.waits import SMALL_PARTY, Wait, all_waits
 
 IMMINENT_DAYS = 90  # so shortly before an election, it decides who governs next
 WAIT_CHANCES = (0.1, 0.5, 0.9)

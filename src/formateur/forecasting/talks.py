@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from math import exp, log
 from statistics import NormalDist, fmean
 
-from formateur.storage.waits import Wait
+from formateur.history.waits import Wait
 
 OWN_WAITS = 8  # how many of a polity's last are used
 OFFSET_DAYS = 7  # added before the logarithm, so that a day or two do not count as a doubling

@@ -13,12 +13,12 @@ from pathlib import Path
 from typing import NamedTuple
 
 from formateur.formatting import fold_text
-from formateur.record.catalog.cache import cached, files_in
+from formateur.history.succession import person_of, terms
+from formateur.record.catalog.cache import PACKAGE, cached, files_in
 from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.events import HeadOfStateChange
 from formateur.record.model.schema import Person
 from formateur.storage.polity_folder import PolityFolder
-from formateur.storage.succession import person_of, terms
 
 AFTERMATH = timedelta(days=7)  # for which a head's fall is still news
 NAME = re.compile(r"[^\W\d]+(?:-[^\W\d]+)*")
@@ -83,7 +83,7 @@ def terms_by_surname() -> dict[str, list[HeadTerm]]:
 
 def library_heads(polity_id: str) -> list[list[str]]:
     """Return surname, name, country code, first and last day of each head of a polity."""
-    sources = [*files_in(LIBRARY / polity_id), Path(__file__)]
+    sources = [*files_in(LIBRARY / polity_id), *files_in(PACKAGE / "history"), Path(__file__)]
     rows: list[list[str]] = cached(f"{polity_id}.heads", sources, partial(_list_heads, polity_id))
     return rows
 

@@ -5,6 +5,7 @@ import os
 from concurrent.futures import ProcessPoolExecutor
 from datetime import date
 
+from formateur.history.waits import all_waits
 from formateur.news.sitting_heads import library_heads
 from formateur.news.topic import leaders_by_name
 from formateur.record.catalog.countries import places
@@ -15,7 +16,6 @@ from formateur.report.timeline.follow import news_index
 from formateur.report.world.polity_tables import formation_tables, polity_tables
 from formateur.storage.lookup import actor_names, formation_headers
 from formateur.storage.polities import library_polity
-from formateur.storage.waits import all_waits
 from formateur.web.search_names import polity_names
 from formateur.web.search_places import fill_contents
 from formateur.web.views.formation_list import formations_of_polity

@@ -9,13 +9,13 @@ from pydantic import BaseModel
 
 from formateur.constitution.step_text import is_deputy_step
 from formateur.formatting import capitalize
+from formateur.history.succession import cabinets, person_of
 from formateur.record.derived.patron_acts import patron_acts
 from formateur.record.events import Act, Incident, PutForward
 from formateur.record.polity import Formation, Polity, Situation
 from formateur.report.wording.naming import Names
 from formateur.storage.lookup import headers_of_polity
 from formateur.storage.polity_cache import cached_for_polity
-from formateur.storage.succession import cabinets, person_of
 from formateur.voting.references import find_references
 
 Spellings = tuple[str, ...]  # the English name, then others; some may be empty

@@ -6,6 +6,8 @@ from datetime import timedelta
 import formateur as fm
 from formateur.analysis.findings.time_limits import is_worth_telling
 from formateur.constitution.consequences import is_formality
+from formateur.history.succession import elections_of
+from formateur.history.waits import library_waits
 from formateur.record.derived.bargaining import failed_candidates
 from formateur.record.derived.party_sizes import (
     UNLISTED,
@@ -19,8 +21,6 @@ from formateur.record.model.fates import INVESTITURE_DAYS, Fate, Gravity
 from formateur.report.document.sections import SeatCount, Sentence, walk
 from formateur.report.lead.outlook import Outlook
 from formateur.report.world.country_row import state_of
-from formateur.storage.succession import elections_of
-from formateur.storage.waits import library_waits
 from sweep.answers import Answers
 from sweep.invariants.registry import invariant
 

@@ -11,6 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from formateur.errors import FormateurError, RecordError
+from formateur.history.succession import elections_of
 from formateur.importers.mediawiki import SITE, Revision, Wiki
 from formateur.importers.parsing import Parser
 from formateur.importers.polls.poll_reader import WikitextPolls
@@ -20,7 +21,6 @@ from formateur.importers.wikipedia import WikipediaImporter
 from formateur.record.polity import Polity
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import WIKIPEDIA_CREDIT
-from formateur.storage.succession import elections_of
 
 
 class PollArticle(NamedTuple):

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from formateur.editing.match_list import ALL_UNKNOWN, Ask
 from formateur.errors import FormateurError, file_error, suggest
 from formateur.formatting import capitalize, count, join_list
+from formateur.history.succession import elections_of
 from formateur.importers.polls.poll_columns import ListColumns
 from formateur.importers.polls.poll_layout import (
     DATE_ROLES,
@@ -40,7 +41,6 @@ from formateur.storage.formats.cell_values import find_date_order, parse_last_da
 from formateur.storage.lookup import find_polity
 from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias, read_aliases
 from formateur.storage.poll_files import shipped_polls, user_polls
-from formateur.storage.succession import elections_of
 
 NOTABLE_REST = 9  # per cent
 MIN_SAMPLE = 50  # a smaller one is a slip, as when a spreadsheet makes 1 of "1.000"

@@ -285,7 +285,7 @@ def describe_outcome(situation: Situation) -> Sentence | None:
     period, elected = situation.period, situation.state.election_day
     if not situation.awaits_government or elected is None:
         return None
-    from formateur.storage.waits import awaited_cabinet  # most briefs do not get this far
+    from formateur.history.waits import awaited_cabinet  # most briefs do not get this far
 
     began = situation.state.formation_start or elected
     cabinet = awaited_cabinet(period, began)

@@ -10,6 +10,7 @@ from formateur.forecasting.progress import MONTH, Progress
 from formateur.forecasting.repeat_elections import RepeatElections
 from formateur.forecasting.talks import OWN_WAITS, own_waits
 from formateur.forecasting.track_record import track_record
+from formateur.history.waits import all_waits
 from formateur.record.derived.party_sizes import has_majority
 from formateur.record.polity import Situation
 from formateur.report.answers.forecast_plan import ForecastPlan
@@ -27,7 +28,6 @@ from formateur.report.wording.chances import (
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.fact_evidence import rule_evidence
 from formateur.report.wording.naming import Names
-from formateur.storage.waits import all_waits
 
 FEWEST_PRECEDENTS = 5
 

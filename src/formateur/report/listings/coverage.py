@@ -6,6 +6,7 @@ from operator import itemgetter
 
 from formateur.constitution.decisions import COMMON_DECISIONS
 from formateur.formatting import iso_date
+from formateur.history.endings import cabinet_endings
 from formateur.record.catalog.cache import cached, cached_row, files_in, program_files
 from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.events import Election, GovernmentChange, SeatsHeld
@@ -22,7 +23,6 @@ from formateur.report.document.messages import (
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row
 from formateur.report.document.tables import build_table, table_report
-from formateur.storage.endings import cabinet_endings
 from formateur.storage.polities import library_polity
 from formateur.voting.scalars import Source
 

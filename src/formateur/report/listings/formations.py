@@ -6,6 +6,7 @@ from datetime import date
 
 from formateur.constitution.procedure import Procedure
 from formateur.formatting import iso_date
+from formateur.history.succession import cabinets
 from formateur.record.catalog.library import polity_id_of
 from formateur.record.events import OfficeChange
 from formateur.record.polity import Period, Situation
@@ -17,7 +18,6 @@ from formateur.report.document.sections import Passage, Row, Section
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.parts.constitution_report import procedure_section
 from formateur.report.wording.fact_evidence import event_evidence
-from formateur.storage.succession import cabinets
 
 GOVERNMENT = "government"
 

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from functools import cache
 from operator import attrgetter
 
+from formateur.history.waits import Wait, all_waits, library_waits
 from formateur.record.catalog.countries import country, country_of
 from formateur.record.derived.provenance import steps_on
 from formateur.record.model.event import Aspect
@@ -17,7 +18,6 @@ from formateur.report.wording.count_evidence import days_evidence
 from formateur.report.wording.fact_evidence import event_evidence
 from formateur.report.wording.naming import Names
 from formateur.storage.polities import library_polity
-from formateur.storage.waits import Wait, all_waits, library_waits
 
 NOTABLE = 90  # days below which an earlier wait is no precedent
 

@@ -9,6 +9,7 @@ from formateur.analysis.findings.deadlock import OpenDispute
 from formateur.analysis.stability import organized_parties
 from formateur.analysis.vote_arithmetic import has_groups
 from formateur.constitution.step_text import verb_phrase
+from formateur.history.succession import CabinetSpell, cabinets
 from formateur.record.derived.bargaining import Round
 from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.events import Talks
@@ -34,7 +35,6 @@ from formateur.report.wording.fact_evidence import (
 )
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_subject, list_obstacles
-from formateur.storage.succession import CabinetSpell, cabinets
 
 SMALL_SHARE = 0.02  # of the seats
 MANY_OTHERS = 3  # parties in some talks that a line is not about

@@ -4,10 +4,10 @@ from collections import Counter
 from dataclasses import dataclass
 from datetime import date
 
+from formateur.history.succession import cabinets, elections_of
+from formateur.history.waits import is_voted_down, polity_waits, resulting_cabinets
 from formateur.record.polity import Situation
 from formateur.report.document.messages import format_month, phrase
-from formateur.storage.succession import cabinets, elections_of
-from formateur.storage.waits import is_voted_down, polity_waits, resulting_cabinets
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,6 +7,9 @@ from itertools import zip_longest
 
 from formateur.analysis.goals.candidates import party_of
 from formateur.formatting import capitalize, title_in_sentence
+from formateur.history.endings import Ending, cabinet_endings
+from formateur.history.succession import CabinetSpell, person_of, source_ids
+from formateur.history.waits import days_to_first_cabinet, resulting_cabinets
 from formateur.record.descriptions import describe_vote
 from formateur.record.model.event import Aspect, all_published_before
 from formateur.record.model.fates import Fate
@@ -25,9 +28,6 @@ from formateur.report.parts.counts import ballot_count
 from formateur.report.timeline.follow import evenings_until
 from formateur.report.wording.fact_evidence import event_evidence, sourced_evidence, tenure_evidence
 from formateur.report.wording.naming import Names, color_of
-from formateur.storage.endings import Ending, cabinet_endings
-from formateur.storage.succession import CabinetSpell, person_of, source_ids
-from formateur.storage.waits import days_to_first_cabinet, resulting_cabinets
 
 NO_END: Row = {"cause": None, "end": None, "has_fallen": False}
 END_OF_WAR = date(1945, 9, 2)

@@ -6,6 +6,7 @@ from datetime import date
 from formateur.analysis.assessment import assess
 from formateur.analysis.formation_rules import FormationRules, has_formation_deadline
 from formateur.analysis.stability import Stability, organized_parties
+from formateur.history.succession import CabinetSpell, parties_by_id, person_of
 from formateur.record.catalog.countries import sovereign_of, world_regions
 from formateur.record.derived.completeness import has_uncounted_exit, last_seen
 from formateur.record.derived.party_sizes import largest_parties, sort_by_size
@@ -15,7 +16,6 @@ from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.world.rows import NOT_APPLICABLE, PARTY_LABELS, Cells
-from formateur.storage.succession import CabinetSpell, parties_by_id, person_of
 
 INDEPENDENT = "independent"
 IS_WOMAN = {"she": True, "he": False}

@@ -10,6 +10,7 @@ from formateur.analysis.formation_rules import FormationRules
 from formateur.analysis.stability import CabinetType
 from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.survival import band_of
+from formateur.history.succession import cabinets
 from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import ChamberDissolution
 from formateur.record.polity import Situation
@@ -28,7 +29,6 @@ from formateur.report.world.cells import (
     rule_cells,
 )
 from formateur.report.world.rows import NOT_APPLICABLE, Cells
-from formateur.storage.succession import cabinets
 
 STATE_OF_CABINET: Mapping[CabinetType | None, str] = {
     CabinetType.MAJORITY: "majority",

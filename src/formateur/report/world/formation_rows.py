@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import date, timedelta
 
+from formateur.history.succession import source_ids
 from formateur.record.derived.patron_acts import PatronAct, patron_acts
 from formateur.record.descriptions import describe_terms, describe_vote
 from formateur.record.events import Lift
@@ -14,7 +15,6 @@ from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.report.world.history_rows import library_key
 from formateur.report.world.rows import ENVOY_NAMES, NOT_APPLICABLE, Cells, WorldRow
-from formateur.storage.succession import source_ids
 from formateur.voting.evaluation import quotas_of
 from formateur.voting.scalars import Source
 from formateur.voting.tally import Figure

@@ -9,6 +9,24 @@ from typing import Any
 
 from formateur.analysis.findings.election_lead import find_provisional_count
 from formateur.forecasting.precedents import EARLY_YEARS, years_between
+from formateur.history.endings import Ending, cabinet_endings, lost_votes
+from formateur.history.succession import (
+    CabinetSpell,
+    ChamberSeats,
+    LeaderTerm,
+    elections_of,
+    first_chamber_of,
+    parties_by_id,
+    source_ids,
+    terms,
+)
+from formateur.history.waits import (
+    Wait,
+    days_to_confidence,
+    days_to_first_cabinet,
+    polity_waits,
+    resulting_cabinets,
+)
 from formateur.record.catalog.countries import normalize_name
 from formateur.record.events import CabinetChange, ChamberDissolution, Election, SeatsHeld
 from formateur.record.model.event import Aspect, Subject
@@ -22,24 +40,6 @@ from formateur.report.world.cells import (
     rule_cells,
 )
 from formateur.report.world.rows import NOT_APPLICABLE, WITHOUT_GOVERNMENT, Cells, WorldRow
-from formateur.storage.endings import Ending, cabinet_endings, lost_votes
-from formateur.storage.succession import (
-    CabinetSpell,
-    ChamberSeats,
-    LeaderTerm,
-    elections_of,
-    first_chamber_of,
-    parties_by_id,
-    source_ids,
-    terms,
-)
-from formateur.storage.waits import (
-    Wait,
-    days_to_confidence,
-    days_to_first_cabinet,
-    polity_waits,
-    resulting_cabinets,
-)
 
 
 def library_key(polity: Polity, name: object) -> str | None:

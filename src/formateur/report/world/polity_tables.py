@@ -139,10 +139,10 @@ def world_tables(
 
 
 def _work_out(polity: Polity) -> dict[str, Any]:
+    from formateur.history.succession import eventful_days
     from formateur.report.world import history_rows
     from formateur.report.world.cells import place_cells
     from formateur.report.world.country_row import country_cells
-    from formateur.storage.succession import eventful_days
 
     days = eventful_days(polity, date.min)
     tables: dict[str, Iterable[WorldRow]] = {

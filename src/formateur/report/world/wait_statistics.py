@@ -7,6 +7,7 @@ from functools import cache
 from statistics import median
 
 from formateur.formatting import capitalize
+from formateur.history.waits import Wait
 from formateur.record.catalog.countries import country_in_sentence
 from formateur.record.catalog.library import polity_id_of
 from formateur.report.document.messages import join, phrase, say, say_note, table_evidence
@@ -15,7 +16,6 @@ from formateur.report.document.sections import Row, Sentence
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.listings.wait_precedents import comparable_parliaments
 from formateur.report.world.polity_tables import polity_tables
-from formateur.storage.waits import Wait
 
 FEWEST = 5  # parliaments below which a group says nothing
 RECENT_DECADES = 2  # the last is incomplete, and too small to stand alone

@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from formateur.constitution.step_text import country_label
+from formateur.history.waits import awaited_cabinet
 from formateur.record.catalog.library import library_formations, polity_id_of
 from formateur.record.polity import Period, Polity
 from formateur.report.listings.formations import GOVERNMENT, formation_waits, longest_wait_row
@@ -11,7 +12,6 @@ from formateur.report.parts.counts import chamber_count
 from formateur.report.world.cells import place_cells
 from formateur.report.world.rows import NOT_APPLICABLE, OPEN_END, WorldRow, days_between
 from formateur.storage.polity_cache import cached_for_polity
-from formateur.storage.waits import awaited_cabinet
 from formateur.web.figures.seat_bar import seat_bar
 from formateur.web.figures.seating import Seating
 

@@ -6,6 +6,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from formateur.analysis.goals.vote_menu import VoteKind, countable_votes
+from formateur.history.endings import cabinet_endings
 from formateur.record.catalog.countries import country
 from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import format_day
@@ -21,7 +22,6 @@ from formateur.report.timeline.follow import (
 from formateur.report.world.cells import place_cells
 from formateur.report.world.country_row import country_cells
 from formateur.report.world.rows import plain_cells
-from formateur.storage.endings import cabinet_endings
 from formateur.storage.files import load_or_library
 from formateur.storage.polity_cache import cached_for_polity
 from formateur.web.addresses import news_address

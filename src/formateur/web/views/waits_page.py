@@ -9,6 +9,7 @@ from math import sqrt
 from typing import Any
 
 from formateur.formatting import capitalize, count
+from formateur.history.waits import Wait, all_waits
 from formateur.record.catalog.countries import country, country_in_sentence
 from formateur.record.catalog.library import library_formations
 from formateur.report.document.messages import phrase
@@ -18,7 +19,6 @@ from formateur.report.world.wait_statistics import (
     describe_trend,
     wait_groups,
 )
-from formateur.storage.waits import Wait, all_waits
 from formateur.web.addresses import year_address
 from formateur.web.render import EXPORT_SCRIPTS, render
 

@@ -10,6 +10,7 @@ from dataclasses import asdict, dataclass, replace
 from datetime import date
 from functools import cache, lru_cache
 from itertools import groupby, zip_longest
+from pathlib import Path
 from typing import Any
 
 from formateur.record.catalog.cache import cached, files_in
@@ -227,7 +228,7 @@ def _spells(polity: Polity) -> tuple[CabinetSpell, ...]:
         return tuple(_find_spells(polity))
     rows = cached(
         f"{polity.id}.succession",
-        files_in(LIBRARY / polity.id),
+        [*files_in(LIBRARY / polity.id), Path(__file__)],
         lambda: [*map(asdict, _find_spells(polity))],
     )
     return tuple(map(CabinetSpell.from_data, rows))

@@ -21,21 +21,22 @@ from datetime import date, timedelta
 from functools import cache, lru_cache
 from hashlib import sha256
 from itertools import chain, pairwise
+from pathlib import Path
 from typing import Any, Literal
 
-from formateur.record.catalog.cache import cached_by_digest, shipped_digest
-from formateur.record.catalog.library import LIBRARY, library_polities
-from formateur.record.catalog.release import PACKAGED, UNREADABLE
-from formateur.record.events import ChamberDissolution, Election
-from formateur.record.polity import Period, Polity, Situation
-from formateur.storage.polities import library_polity
-from formateur.storage.succession import (
+from formateur.history.succession import (
     CabinetSpell,
     cabinets,
     elections_of,
     first_chamber_of,
     person_of,
 )
+from formateur.record.catalog.cache import cached_by_digest, shipped_digest
+from formateur.record.catalog.library import LIBRARY, library_polities
+from formateur.record.catalog.release import PACKAGED, UNREADABLE
+from formateur.record.events import ChamberDissolution, Election
+from formateur.record.polity import Period, Polity, Situation
+from formateur.storage.polities import library_polity
 
 WAITS_FILE = PACKAGED / "waits.json"
 FIRST_VOTE = timedelta(days=30)  # a cabinet that loses a vote so soon never had a majority
@@ -126,6 +127,7 @@ def library_waits(polity_id: str) -> list[Wait]:
     files = shipped_digest(LIBRARY / polity_id)
     rows = _shipped_rows(polity_id, files)
     if rows is None:
+        files += shipped_digest(Path(__file__).parent)
         rows = cached_by_digest(f"{polity_id}.waits", files, lambda: _replayed_rows(polity_id))
     return [*map(_load, rows)]
 

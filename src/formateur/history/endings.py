@@ -9,11 +9,11 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from formateur.constitution.procedure import Procedure
+from formateur.history.succession import CabinetSpell, cabinets
 from formateur.record import events
 from formateur.record.model.event import Entry
 from formateur.record.model.fates import COUP_DAYS, Fate, Gravity
 from formateur.record.polity import Polity
-from formateur.storage.succession import CabinetSpell, cabinets
 
 ELECTION, DISSOLUTION, RECOVERY = "election", "dissolution", "recovery"
 # Of several acts that ended one cabinet, the first in this order is told.

@@ -1,0 +1,1 @@
+"""What follows from a polity's log: its cabinets and leaders, how they ended, and the waits."""
