@@ -25,7 +25,7 @@ from formateur.storage.overlays import merge
 from formateur.storage.polities import library_polity
 from formateur.voting import references
 from formateur.web import search
-from formateur.web.server.views import site_files
+from formateur.web.server.answering.views import site_files
 from formateur.web.site.pages import pages
 
 MAX_EDITED = 3  # polities since the last `make accept`: a fact from a browser must break no test

@@ -12,7 +12,7 @@ from formateur.editing.add import propose_event
 from formateur.errors import RecordError, SentenceError
 from formateur.report.timeline.chronology import timeline_report
 from formateur.syntax.parser import parse_free_text
-from formateur.web.server.event_forms import EventForm
+from formateur.web.server.forms.event_forms import EventForm
 from formateur.web.views.polity_page import PolityPage
 from helpers.small import load_text
 

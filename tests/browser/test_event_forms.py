@@ -8,7 +8,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Locator, Page, expect
 from server_load import running
 
-from formateur.web.server.event_forms import FORMS
+from formateur.web.server.forms.event_forms import FORMS
 from helpers.invented_news import NEWS, SOURCE, assert_right_before_and_after_a_release
 
 pytestmark = [pytest.mark.browser, pytest.mark.past_record]

@@ -16,7 +16,7 @@ from resvg_py import svg_to_bytes
 import formateur as fm
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.web.render import FONT, STATIC
-from formateur.web.server.security import POLICY
+from formateur.web.server.guards.security import POLICY
 from formateur.web.views.polity_page import PolityPage
 
 pytestmark = pytest.mark.browser

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 from server_load import TOKEN, running
 
-from formateur.web.server.start import REDIRECT_PAGE
+from formateur.web.server.running.start import REDIRECT_PAGE
 
 pytestmark = [pytest.mark.browser, pytest.mark.past_record]
 

@@ -32,8 +32,8 @@ from formateur.storage.poll_files import user_polls
 from formateur.storage.publication import record_archive
 from formateur.web.fingerprint import fingerprint
 from formateur.web.search import added_entries
-from formateur.web.server.offers import read_offers
-from formateur.web.server.update_job import UpdateRun
+from formateur.web.server.updating.offers import read_offers
+from formateur.web.server.updating.update_job import UpdateRun
 from helpers.command_line import printed, run_command
 
 pytestmark = pytest.mark.costly

@@ -13,7 +13,7 @@ from formateur.editing.add import Proposal, propose_event
 from formateur.editing.typed_events import NewGovernment, TypedEvent, UpperHouseResult
 from formateur.report.document.sections import Tag
 from formateur.report.listings.stale import passed_dates
-from formateur.web.server.event_forms import overdue_form
+from formateur.web.server.forms.event_forms import overdue_form
 
 pytestmark = pytest.mark.past_record
 

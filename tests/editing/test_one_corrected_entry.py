@@ -12,8 +12,8 @@ from formateur.editing.corrections import find_original, situation_before
 from formateur.editing.undo import user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
-from formateur.web.server.controls import PREFIX, FormField, all_controls
-from formateur.web.server.event_forms import AnyForm, open_form
+from formateur.web.server.forms.controls import PREFIX, FormField, all_controls
+from formateur.web.server.forms.event_forms import AnyForm, open_form
 from helpers.filled_forms import ALL_FORMS, SOURCE, example_of
 from helpers.samples import sampled
 

@@ -22,7 +22,7 @@ from formateur.mcp.keeper import Keeper
 from formateur.record.catalog.library import RECORD_DATE, user_record
 from formateur.record.events.governments import MatterKind
 from formateur.report.listings.stale import passed_dates
-from formateur.web.server.event_forms import form_for_date
+from formateur.web.server.forms.event_forms import form_for_date
 from helpers.samples import POLITIES
 
 NOTHING, SOURCE = "Nothing else has happened", "https://example.org/week"

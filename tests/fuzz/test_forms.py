@@ -12,9 +12,9 @@ from fuzzing import NUMBERS, SCRAPS, seeds
 import formateur as fm
 from formateur.editing.field_types import event_models
 from formateur.storage.files import load_formation
-from formateur.web.server.controls import FormField, all_controls
-from formateur.web.server.event_forms import FORMS, open_form
-from formateur.web.server.full_forms import FULL
+from formateur.web.server.forms.controls import FormField, all_controls
+from formateur.web.server.forms.event_forms import FORMS, open_form
+from formateur.web.server.forms.full_forms import FULL
 
 pytestmark = pytest.mark.slow
 

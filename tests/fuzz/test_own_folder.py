@@ -17,8 +17,8 @@ from formateur.record.catalog.library import fetched_poll_file, user_folder, use
 from formateur.record.model.polls import Poll
 from formateur.storage.party_aliases import alias_file, save_aliases
 from formateur.storage.poll_files import DAWUM_CREDIT, add_user_polls, own_polls
-from formateur.web.server.offers import Offer
-from formateur.web.server.update_job import UpdateRun
+from formateur.web.server.updating.offers import Offer
+from formateur.web.server.updating.update_job import UpdateRun
 from helpers.services import Answer, Service, sparql, statement
 
 pytestmark = pytest.mark.slow

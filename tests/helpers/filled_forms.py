@@ -11,9 +11,9 @@ from formateur.editing.corrections import find_original, situation_before
 from formateur.editing.field_types import event_models
 from formateur.editing.form_values import as_form, as_full_form
 from formateur.editing.writing import FileDraft
-from formateur.web.server.controls import PREFIX, Values
-from formateur.web.server.event_forms import FORMS, filled_in
-from formateur.web.server.full_forms import FULL
+from formateur.web.server.forms.controls import PREFIX, Values
+from formateur.web.server.forms.event_forms import FORMS, filled_in
+from formateur.web.server.forms.full_forms import FULL
 
 ALL_FORMS = [*FORMS, *(FULL + kind for kind in event_models())]
 PLACES = ("sweden", "israel", "germany", "belgium", "spain", "thuringia", "ireland", "iraq")

@@ -27,10 +27,10 @@ from formateur.importers.polls import poll_fetching
 from formateur.record.catalog.library import fetched_poll_file, user_poll_file, user_record
 from formateur.storage.poll_files import DAWUM_CREDIT, user_polls
 from formateur.web.fingerprint import fingerprint
-from formateur.web.server import update_job
-from formateur.web.server.forms import Review
-from formateur.web.server.offers import Offer, read_offers, updates_folder
-from formateur.web.server.update_page import review_offers
+from formateur.web.server.request_models import Review
+from formateur.web.server.updating import update_job
+from formateur.web.server.updating.offers import Offer, read_offers, updates_folder
+from formateur.web.server.updating.update_page import review_offers
 from helpers.command_line import run_command
 from helpers.past_record import TODAY
 from helpers.services import sparql, statement

@@ -15,10 +15,10 @@ from formateur.importers.feed_address import FeedAddress
 from formateur.importers.news_feeds import make_report, read_feed
 from formateur.storage.inbox import add_reports, newer_reports
 from formateur.storage.publication import record_archive
-from formateur.web.server import update_job
-from formateur.web.server.forms import UpdateQuery
-from formateur.web.server.inbox_page import inbox_page
-from formateur.web.server.update_page import update_page
+from formateur.web.server.answering.inbox_page import inbox_page
+from formateur.web.server.request_models import UpdateQuery
+from formateur.web.server.updating import update_job
+from formateur.web.server.updating.update_page import update_page
 from helpers.command_line import run_command
 from helpers.past_record import TODAY
 from helpers.services import Answer, Service

@@ -26,8 +26,8 @@ from formateur.importers.parsing import Limits, ParseError, Parser
 from formateur.record.catalog.library import user_record
 from formateur.storage.inbox import newer_reports
 from formateur.storage.poll_files import user_polls
-from formateur.web.server import update_job
-from formateur.web.server.offers import read_offers
+from formateur.web.server.updating import update_job
+from formateur.web.server.updating.offers import read_offers
 from helpers.command_line import run_command
 from helpers.past_record import TODAY
 from helpers.samples import sampled

@@ -14,8 +14,8 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
 from formateur.mcp.inputs import SourcedEvent
 from formateur.mcp.keeper import Keeper
-from formateur.web.server.controls import PREFIX
-from formateur.web.server.event_forms import EventForm
+from formateur.web.server.forms.controls import PREFIX
+from formateur.web.server.forms.event_forms import EventForm
 
 SOURCE = "https://example.org/report"
 FIRST = date(2026, 12, 1)  # the day on which the fixture `begin` enters its first sentence

@@ -22,7 +22,7 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import SentenceError
 from formateur.report.parts.next_steps import next_steps_section
 from formateur.syntax.vocabulary import DRAFT_WORDS, INTERIM_WORDS
-from formateur.web.server.event_forms import EventForm
+from formateur.web.server.forms.event_forms import EventForm
 from helpers.samples import sampled
 
 LATER = date(2026, 12, 20)

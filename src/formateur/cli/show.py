@@ -85,8 +85,8 @@ def serve(
     ] = None,
 ) -> None:
     """All pages in your browser, with scenarios and your own events."""
-    from formateur.web.server.access import SECRET_VARIABLE, Access
-    from formateur.web.server.start import serve as run_server
+    from formateur.web.server.guards.access import SECRET_VARIABLE, Access
+    from formateur.web.server.running.start import serve as run_server
 
     access = Access(
         host=host,

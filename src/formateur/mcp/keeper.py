@@ -24,7 +24,7 @@ from formateur.questions.arguments import today
 from formateur.report.answers.brief import brief
 from formateur.report.document.messages import phrase
 from formateur.syntax.normalization import extract_date
-from formateur.web.server.tools import describe_error
+from formateur.web.server.answering.tools import describe_error
 
 MAX_EVENTS, MAX_PREVIEWS = 20, 50
 ASSISTANT = Author("assistant")

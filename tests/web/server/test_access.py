@@ -9,9 +9,9 @@ from fastapi.testclient import TestClient
 
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.web.server.access import SECRET_HEADER, Access
 from formateur.web.server.app import application
-from formateur.web.server.security import Guard
+from formateur.web.server.guards.access import SECRET_HEADER, Access
+from formateur.web.server.guards.security import Guard
 from formateur.web.server.user_files import UserFiles
 
 ADDRESS, PROXY_SECRET = "https://desk.example.org", "x" * 32
@@ -111,6 +111,6 @@ def test_a_header_that_the_proxy_does_not_set_makes_no_editor() -> None:
 
 def test_a_part_of_an_editors_name_is_no_editor(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("FORMATEUR_EDITORS", "anna, rita meyer")
-    monkeypatch.setattr("formateur.web.server.start.serve", serve := Mock())
+    monkeypatch.setattr("formateur.web.server.running.start.serve", serve := Mock())
     assert run(["serve"]) == 0
     assert serve.call_args.args[-1].editors == ("anna", "rita meyer")

@@ -34,8 +34,8 @@ from formateur.record.model.event import Entry, Event, EventBody
 from formateur.record.polity import Period, Situation
 from formateur.syntax.parser import build_event
 from formateur.web.render import templates
-from formateur.web.server.controls import PREFIX, all_controls
-from formateur.web.server.event_forms import (
+from formateur.web.server.forms.controls import PREFIX, all_controls
+from formateur.web.server.forms.event_forms import (
     FORMS,
     AnyForm,
     filled_in,
@@ -43,7 +43,7 @@ from formateur.web.server.event_forms import (
     fuller_form,
     open_form,
 )
-from formateur.web.server.full_forms import FULL, ROW_NUMBER, FullForm, form_labels
+from formateur.web.server.forms.full_forms import FULL, ROW_NUMBER, FullForm, form_labels
 from helpers.samples import sampled
 
 TODAY = date(2026, 12, 20)

@@ -15,9 +15,9 @@ from server_load import AUTHORIZATION, TOKEN, running
 
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.web.server.access import Access
 from formateur.web.server.app import application
-from formateur.web.server.login import Login, own_login
+from formateur.web.server.guards.access import Access
+from formateur.web.server.guards.login import Login, own_login
 from formateur.web.server.user_files import UserFiles
 
 LOGIN = Login("a secret & more")
@@ -133,7 +133,7 @@ def test_a_folder_that_cannot_hold_the_token_is_named(home: Path) -> None:
 def test_the_browser_is_opened_through_a_private_file(
     home: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("formateur.web.server.start.Thread", thread := Mock())
+    monkeypatch.setattr("formateur.web.server.running.start.Thread", thread := Mock())
     seen = {}
 
     def look(_serving: object) -> None:
@@ -141,7 +141,7 @@ def test_the_browser_is_opened_through_a_private_file(
         file = Path(url2pathname(argument.removeprefix("file://")))
         seen.update(file=file, text=file.read_text("utf-8"), mode=S_IMODE(file.stat().st_mode))
 
-    monkeypatch.setattr("formateur.web.server.start.supervise", look)
+    monkeypatch.setattr("formateur.web.server.running.start.supervise", look)
     assert run(["serve", "--port=0", "--host=127.0.0.1"]) == 0
     address = capsys.readouterr().out.splitlines()[0]
     assert address.endswith(f"/?token={(home / 'token').read_text('utf-8').strip()}")

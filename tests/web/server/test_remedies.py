@@ -8,7 +8,7 @@ import pytest
 
 import formateur
 from formateur.web.render import HERE, minified
-from formateur.web.server.remedies import for_browser
+from formateur.web.server.answering.remedies import for_browser
 from sweep.invariants.pages import TERMINAL
 
 PACKAGE = Path(formateur.__file__).parent

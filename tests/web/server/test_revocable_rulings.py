@@ -4,7 +4,7 @@ import pytest
 
 import formateur as fm
 from formateur.storage.files import load_period
-from formateur.web.server.tools import revocable_rulings
+from formateur.web.server.answering.tools import revocable_rulings
 
 
 @pytest.mark.parametrize("name", ["iraq-2021", "lebanon-2022", "bosnia-2018"])

@@ -18,7 +18,7 @@ from formateur.cli import run
 from formateur.questions.arguments import today
 from formateur.record.catalog.countries import places
 from formateur.storage.files import load_period
-from formateur.web.server.tools import polled_parties
+from formateur.web.server.answering.tools import polled_parties
 from formateur.web.views.polity_page import PolityPage
 from helpers.small import as_own_file
 

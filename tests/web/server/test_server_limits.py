@@ -24,21 +24,21 @@ from server_load import AUTHORIZATION, TOKEN
 
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.record.catalog.library import RECORD_DATE, library_polities
-from formateur.web.server.access import Access, Visitor
 from formateur.web.server.app import application
-from formateur.web.server.forms import MAX_TICKED, UpdateQuery
-from formateur.web.server.login import Login
-from formateur.web.server.offers import Offer, OfferKind
-from formateur.web.server.replies import Reply
-from formateur.web.server.security import Guard
-from formateur.web.server.turns import (
+from formateur.web.server.guards.access import Access, Visitor
+from formateur.web.server.guards.login import Login
+from formateur.web.server.guards.security import Guard
+from formateur.web.server.guards.turns import (
     MAX_FORM_BYTES,
     MAX_OPEN_REQUESTS,
     MAX_PARAMETERS,
     Turn,
     UserLoad,
 )
-from formateur.web.server.update_page import update_page
+from formateur.web.server.replies import Reply
+from formateur.web.server.request_models import MAX_TICKED, UpdateQuery
+from formateur.web.server.updating.offers import Offer, OfferKind
+from formateur.web.server.updating.update_page import update_page
 from formateur.web.server.user_files import UserFiles
 from formateur.web.server.workers import MAX_WORKERS, SharedJob, Workers
 
@@ -256,7 +256,7 @@ def test_the_largest_form_is_within_the_limits(
 def test_a_stalled_upload_holds_up_no_other_request_but_counts_with_its_bytes(
     server: Running, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("formateur.web.server.turns.MAX_OPEN_BYTES", 15_000)
+    monkeypatch.setattr("formateur.web.server.guards.turns.MAX_OPEN_BYTES", 15_000)
     headers = ("Content-Length: 20000", "Content-Type: application/x-www-form-urlencoded")
     with server.send("POST /read.html", *headers) as connection:
         connection.sendall(b"a" * 10_000)

@@ -7,7 +7,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from formateur.constitution.decisions import DecisionKind
 from formateur.report.document.columns import ColumnType
-from formateur.web.server.forms import MAX_ASSUMPTIONS, MAX_SENTENCE
+from formateur.web.server.request_models import MAX_ASSUMPTIONS, MAX_SENTENCE
 
 Text = Annotated[str, Field(pattern=r"\S", max_length=MAX_SENTENCE)]
 Texts = Annotated[list[Text], Field(max_length=MAX_ASSUMPTIONS)]

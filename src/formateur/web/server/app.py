@@ -31,10 +31,17 @@ from formateur.web.addresses import day_page, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
 from formateur.web.search import country_script
-from formateur.web.server import api, edits, paste, views
-from formateur.web.server.access import Access
-from formateur.web.server.controls import PREFIX
-from formateur.web.server.forms import (
+from formateur.web.server import api
+from formateur.web.server.answering import edits, paste, views
+from formateur.web.server.answering.inbox_page import INBOX_PAGE, inbox_page
+from formateur.web.server.answering.result_page import ResultPage
+from formateur.web.server.answering.tools import describe_error
+from formateur.web.server.forms.controls import PREFIX
+from formateur.web.server.guards.access import Access
+from formateur.web.server.guards.security import HEALTH, Guard
+from formateur.web.server.guards.turns import MAX_OPEN_BYTES
+from formateur.web.server.replies import Reply, notice, page_address, redirect
+from formateur.web.server.request_models import (
     Day,
     Dismissal,
     Name,
@@ -50,9 +57,6 @@ from formateur.web.server.forms import (
     UpdateQuery,
     UpdateRequest,
 )
-from formateur.web.server.inbox_page import INBOX_PAGE, inbox_page
-from formateur.web.server.replies import Reply, notice, page_address, redirect
-from formateur.web.server.result_page import ResultPage
 from formateur.web.server.routing import (
     Target,
     explain_missing,
@@ -61,11 +65,13 @@ from formateur.web.server.routing import (
     page_spelled,
     site_pages,
 )
-from formateur.web.server.security import HEALTH, Guard
-from formateur.web.server.tools import describe_error
-from formateur.web.server.turns import MAX_OPEN_BYTES
-from formateur.web.server.update_job import Updater
-from formateur.web.server.update_page import UPDATE_PAGE, review_offers, start_update, update_page
+from formateur.web.server.updating.update_job import Updater
+from formateur.web.server.updating.update_page import (
+    UPDATE_PAGE,
+    review_offers,
+    start_update,
+    update_page,
+)
 from formateur.web.server.user_files import UserFiles
 from formateur.web.server.workers import Workers
 from formateur.web.site.pages import Page, archive_page

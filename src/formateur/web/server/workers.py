@@ -25,7 +25,7 @@ from anyio.to_process import run_sync
 from fastapi import HTTPException, Request, status
 
 from formateur.processes import resident_bytes
-from formateur.web.server.turns import RETRY_SECONDS
+from formateur.web.server.guards.turns import RETRY_SECONDS
 
 Queue = Literal["page", "scenario", "write"]
 

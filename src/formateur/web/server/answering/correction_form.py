@@ -20,9 +20,9 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
 from formateur.record.polity import Situation
 from formateur.syntax.parser import add_people, build_event
-from formateur.web.server.controls import PREFIX, all_controls
-from formateur.web.server.event_forms import AnyForm, filled_in, open_form
-from formateur.web.server.tools import Tools
+from formateur.web.server.answering.tools import Tools
+from formateur.web.server.forms.controls import PREFIX, all_controls
+from formateur.web.server.forms.event_forms import AnyForm, filled_in, open_form
 
 Data = dict[str, Any]
 Clash = tuple[tuple[str, ...], Any]  # the path of a field that both have changed, and their value

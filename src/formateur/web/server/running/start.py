@@ -24,9 +24,9 @@ from formateur.storage.lookup import find_period, is_period_id
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page, site_address
 from formateur.web.server import LOOPBACK, PORT
-from formateur.web.server.access import Access
-from formateur.web.server.login import own_login
-from formateur.web.server.supervisor import supervise
+from formateur.web.server.guards.access import Access
+from formateur.web.server.guards.login import own_login
+from formateur.web.server.running.supervisor import supervise
 from formateur.web.server.user_files import UserFile
 
 REDIRECT_PAGE = """<!doctype html><title>Formateur</title>
@@ -97,7 +97,9 @@ def _in_browser(address: str) -> Iterator[None]:
 
 
 def _answer_requests(*arguments: Any) -> None:
-    from formateur.web.server.serving import answer_requests  # only the child needs the application
+    from formateur.web.server.running.serving import (
+        answer_requests,  # only the child needs the application
+    )
 
     answer_requests(*arguments)
 

@@ -30,7 +30,7 @@ from formateur.record.polity import Situation
 from formateur.storage.formats.yaml_edit import to_flow_yaml
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.voting.references import ReferenceKind
-from formateur.web.server.controls import PREFIX, FormField, Values, ticked_first
+from formateur.web.server.forms.controls import PREFIX, FormField, Values, ticked_first
 
 FULL = "event."  # begins the name of a derived form; its kind follows
 CLEARS = "clears"  # the control for the terms of a pledge that no longer hold

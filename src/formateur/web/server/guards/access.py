@@ -10,7 +10,7 @@ from typing import NamedTuple
 from starlette.requests import Request
 
 from formateur.errors import FormateurError
-from formateur.web.server.login import Login
+from formateur.web.server.guards.login import Login
 
 SECRET_HEADER, SECRET_VARIABLE = "Formateur-Proxy-Secret", "FORMATEUR_PROXY_SECRET"
 USER_HEADER = "Remote-User"

@@ -33,25 +33,15 @@ from formateur.storage.polities import library_polity
 from formateur.storage.polity_cache import own_fault
 from formateur.web.addresses import day_page
 from formateur.web.render import templates
-from formateur.web.server.controls import Values
-from formateur.web.server.correction_form import begin_correction
-from formateur.web.server.event_forms import (
-    CORRECT,
-    FORMS,
-    OVERDUE,
-    AnyForm,
-    filled_in,
-    form_for_date,
-    forms_by_subject,
-    open_form,
-    overdue_form,
+from formateur.web.server.answering.correction_form import begin_correction
+from formateur.web.server.answering.inbox_page import (
+    InboxItem,
+    find_item,
+    read_report,
+    recent_polling_day,
 )
-from formateur.web.server.forms import MAX_ASSUMPTIONS, MAX_TYPED, PageQuery
-from formateur.web.server.inbox_page import InboxItem, find_item, read_report, recent_polling_day
-from formateur.web.server.remedies import for_browser
-from formateur.web.server.replies import Reply, notice, page_address, redirect
-from formateur.web.server.routing import Target
-from formateur.web.server.tools import (
+from formateur.web.server.answering.remedies import for_browser
+from formateur.web.server.answering.tools import (
     Rejection,
     Tools,
     describe_error,
@@ -63,6 +53,21 @@ from formateur.web.server.tools import (
     propose,
     revocable_rulings,
 )
+from formateur.web.server.forms.controls import Values
+from formateur.web.server.forms.event_forms import (
+    CORRECT,
+    FORMS,
+    OVERDUE,
+    AnyForm,
+    filled_in,
+    form_for_date,
+    forms_by_subject,
+    open_form,
+    overdue_form,
+)
+from formateur.web.server.replies import Reply, notice, page_address, redirect
+from formateur.web.server.request_models import MAX_ASSUMPTIONS, MAX_TYPED, PageQuery
+from formateur.web.server.routing import Target
 from formateur.web.site.pages import Page
 from formateur.web.views.polity_page import PolityPage
 from formateur.web.views.poll_page import poll_address, poll_page, takes_polls

@@ -27,14 +27,14 @@ from formateur.storage.files import load_or_library
 from formateur.storage.inbox import dismiss, restore
 from formateur.web.addresses import day_page
 from formateur.web.render import render, templates
-from formateur.web.server.event_forms import filled_in, open_form
-from formateur.web.server.forms import Dismissal, NewEvent, PageQuery, Revert, Undo
-from formateur.web.server.inbox_page import INBOX_PAGE, find_item
+from formateur.web.server.answering.inbox_page import INBOX_PAGE, find_item
+from formateur.web.server.answering.tools import digest_of, propose
+from formateur.web.server.answering.views import PlaceView, refusal
+from formateur.web.server.forms.event_forms import filled_in, open_form
 from formateur.web.server.replies import Reply, page_address, redirect
+from formateur.web.server.request_models import Dismissal, NewEvent, PageQuery, Revert, Undo
 from formateur.web.server.routing import Target
-from formateur.web.server.tools import digest_of, propose
 from formateur.web.server.user_files import UserFile
-from formateur.web.server.views import PlaceView, refusal
 
 HISTORY_PAGE, CHANGES_PER_PAGE = "history", 50
 

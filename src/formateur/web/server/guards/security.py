@@ -18,9 +18,9 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from formateur.web.render import security_policy
 from formateur.web.server import LOOPBACK
-from formateur.web.server.access import Access
-from formateur.web.server.login import WHERE_TO_FIND, query_without_secrets
-from formateur.web.server.turns import Turn, UserLoad, require_few_parameters
+from formateur.web.server.guards.access import Access
+from formateur.web.server.guards.login import WHERE_TO_FIND, query_without_secrets
+from formateur.web.server.guards.turns import Turn, UserLoad, require_few_parameters
 
 MAX_ADDRESS = 16_000  # bytes of path and query
 HEALTH = "/healthz"

@@ -22,7 +22,13 @@ from formateur.processes import WorkerContext
 from formateur.record.catalog.countries import country, country_of, name_polities
 from formateur.record.model.event import Authorship
 from formateur.storage.formats.atomic_write import save
-from formateur.web.server.offers import Offer, OfferKind, PolityId, updates_folder, withdraw_offers
+from formateur.web.server.updating.offers import (
+    Offer,
+    OfferKind,
+    PolityId,
+    updates_folder,
+    withdraw_offers,
+)
 
 RUN_FILE = "run.json"
 

@@ -31,13 +31,13 @@ from formateur.storage.party_aliases import NEW_PARTY, save_aliases
 from formateur.storage.polities import library_polity
 from formateur.syntax.seat_words import INDEPENDENT, NOT_CALLED, VACANT
 from formateur.web.render import render, templates
-from formateur.web.server.controls import PREFIX
-from formateur.web.server.event_forms import filled_in
-from formateur.web.server.forms import PastedResult
+from formateur.web.server.answering.tools import describe_error
+from formateur.web.server.forms.controls import PREFIX
+from formateur.web.server.forms.event_forms import filled_in
+from formateur.web.server.guards.security import MAX_ADDRESS
 from formateur.web.server.replies import Reply, redirect
+from formateur.web.server.request_models import PastedResult
 from formateur.web.server.routing import Target
-from formateur.web.server.security import MAX_ADDRESS
-from formateur.web.server.tools import describe_error
 
 ROOM_FOR_FORM = 4000  # bytes of an address, for the other fields of the form "An election"
 BY_ROWS = "rows"  # in place of the column of seats

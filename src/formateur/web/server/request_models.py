@@ -9,7 +9,7 @@ from pydantic.json_schema import SkipJsonSchema
 
 from formateur.editing.typed_events import MAX_LISTS
 from formateur.report.answers.assumptions import is_typed
-from formateur.web.server.controls import PREFIX
+from formateur.web.server.forms.controls import PREFIX
 from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 
 MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40

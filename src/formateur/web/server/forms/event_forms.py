@@ -26,8 +26,8 @@ from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import enterable_milestones, voting_steps_for_office
 from formateur.voting.references import ReferenceKind
 from formateur.voting.scalars import ID_PATTERN
-from formateur.web.server.controls import PREFIX, FormField, Values, ticked_first
-from formateur.web.server.full_forms import FULL, FullForm, form_labels, values_of
+from formateur.web.server.forms.controls import PREFIX, FormField, Values, ticked_first
+from formateur.web.server.forms.full_forms import FULL, FullForm, form_labels, values_of
 
 OVERDUE = "overdue"  # in place of a form's kind: the one for the outcome that is not on record
 CORRECT = "correct"  # the same, for the list of events that can be corrected

@@ -17,13 +17,13 @@ from formateur.report.document.messages import as_heading
 from formateur.report.listings.newer_reports import report_counts
 from formateur.report.listings.stale import overdue_items
 from formateur.web.render import render, templates
-from formateur.web.server.forms import Review, UpdateQuery, UpdateRequest
-from formateur.web.server.offers import read_offers, withdraw_offers
-from formateur.web.server.remedies import for_browser
+from formateur.web.server.answering.remedies import for_browser
+from formateur.web.server.answering.tools import describe_error
+from formateur.web.server.answering.views import refusal
 from formateur.web.server.replies import Reply, page_address, redirect
-from formateur.web.server.tools import describe_error
-from formateur.web.server.update_job import STEPS, Updater, UpdateRun
-from formateur.web.server.views import refusal
+from formateur.web.server.request_models import Review, UpdateQuery, UpdateRequest
+from formateur.web.server.updating.offers import read_offers, withdraw_offers
+from formateur.web.server.updating.update_job import STEPS, Updater, UpdateRun
 
 UPDATE_PAGE = "update"
 

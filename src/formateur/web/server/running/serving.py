@@ -15,14 +15,14 @@ import uvicorn
 
 from formateur.record.catalog.library import SHARED_SERVER, same_record_in_workers
 from formateur.web.addresses import FEED_KEY
-from formateur.web.server.access import Access
 from formateur.web.server.app import application
-from formateur.web.server.security import ACCESS_LOG
+from formateur.web.server.guards.access import Access
+from formateur.web.server.guards.security import ACCESS_LOG
 from formateur.web.server.user_files import UserFile, UserFiles
 
 GRACE_SECONDS = 20  # for the requests under way; after Ctrl+C they get one second
 HANDOVER_SECONDS = 0.25
-WINDOWS_LOOP = "formateur.web.server.windows_loop:new_event_loop"
+WINDOWS_LOOP = "formateur.web.server.running.windows_loop:new_event_loop"
 
 
 class HandingOverServer(uvicorn.Server):

@@ -10,7 +10,7 @@ from formateur.record.catalog.library import is_shared
 from formateur.storage.files import load_period
 from formateur.storage.lookup import find_period
 from formateur.web.render import render, templates
-from formateur.web.server.remedies import for_browser
+from formateur.web.server.answering.remedies import for_browser
 from formateur.web.views.report_page import report_page
 
 

@@ -1,0 +1,1 @@
+"""What the server answers to a request for a page, or to a form that is sent."""

@@ -1,0 +1,1 @@
+"""Starting the server, and the processes that hold its port and answer on it."""
