@@ -7,25 +7,16 @@ from functools import cached_property
 from formateur.analysis.assessment import Assessment, assess, assess_coalitions
 from formateur.analysis.coalition_table import smallest_majorities
 from formateur.analysis.combinations import Origin, count_combination
-from formateur.analysis.decision_votes import why_not_counted
+from formateur.analysis.difference import Difference
 from formateur.analysis.findings.election_lead import find_unfinished_count, judge_majority
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.legislation import OtherPath, find_suppliers_by_seats
 from formateur.analysis.findings.waiting import find_chosen_leader, find_election_ahead
-from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
-from formateur.analysis.queries import analyses_by_leader, analyze
-from formateur.analysis.results import Analysis
+from formateur.analysis.queries import analyze
 from formateur.analysis.stability import (
-    Stability,
     assess_stability,
-    governing_parties,
-    organized_parties,
-)
-from formateur.analysis.vote_arithmetic import (
-    analysis_for,
-    turns_on_quorum,
 )
 from formateur.analysis.whip import VoteShift, find_shift
 from formateur.constitution.decisions import DecisionKind
@@ -40,13 +31,10 @@ from formateur.record.events import (
     Agreement,
     CabinetChange,
     ConfidenceVote,
-    Election,
     Notice,
     Talks,
 )
 from formateur.record.events.disputes import Dispute
-from formateur.record.model.commitment_terms import Commitment
-from formateur.record.model.commitments import Abstains, Backs, Votes
 from formateur.record.model.event import EventBody
 from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
@@ -145,7 +133,7 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
     if goal and goal.decision:
         return _decision_what_if(scenario, goal.decision)
     assessment = assess(scenario.after, goal)
-    difference = Difference(scenario.before, scenario.after, goal)
+    difference = WordedDifference(scenario.before, scenario.after, goal)
     now, routes = difference.analyses[1], _combinations(difference)
     first, *others = difference.changes[:MAX_CHANGES]
     if difference.is_same and _line_ups(scenario.before) != _line_ups(scenario.after):
@@ -203,7 +191,7 @@ def _decision_what_if(scenario: Scenario, kind: DecisionKind) -> Report:
         reasons = explain_no_count(scenario.after, kind)
         # Reasons that hold only in the scenario would read as facts, so tell the change instead.
         if reasons != explain_no_count(scenario.before, kind):
-            change = Difference(scenario.before, scenario.after).changes[0]
+            change = WordedDifference(scenario.before, scenario.after).changes[0]
             text = phrase("scenario-headline", kind=None, parties=None, change=change.text)
             reasons = (replace(change, text=text), say_change("scenario-no-vote"))
         lead = Lead(reasons)
@@ -243,7 +231,7 @@ def _compare(before: SeatCount | None, after: SeatCount) -> Comparison | SeatCou
 
 def describe_effect(before: Situation, after: Situation) -> str:
     """Say what some added events change: up to three sentences, one on each line."""
-    changes = Difference(before, after).changes[:MAX_CHANGES]
+    changes = WordedDifference(before, after).changes[:MAX_CHANGES]
     return "\n".join(_capitalized(change).text for change in changes)
 
 
@@ -284,12 +272,7 @@ def _seats_of_government(situation: Situation) -> SeatCount | None:
     return government_count(situation) or chamber_count(situation)
 
 
-def _followed(assessment: Assessment) -> Analysis | None:
-    """Return the analysis of the goal that was asked for, or else of any vote that is pending."""
-    return assessment.analysis if assessment.asked else assessment.pending or assessment.analysis
-
-
-def _premise(scenario: Scenario, difference: Difference) -> tuple[str | None, Name | None]:
+def _premise(scenario: Scenario, difference: WordedDifference) -> tuple[str | None, Name | None]:
     """Return the kind of assumption that the headline opens with, and whom it names."""
     names, commitments = difference.names, difference.commitments
     match difference.events:
@@ -303,56 +286,13 @@ def _premise(scenario: Scenario, difference: Difference) -> tuple[str | None, Na
     return "abstain" if all_abstain else "route", name_authors(commitments, names)
 
 
-@dataclass(frozen=True)
-class Difference:
-    """What separates a situation from the same one with more events or other rules."""
-
-    old: Situation
-    new: Situation
-    goal: Goal | str | None = None
+class WordedDifference(Difference):
+    """The sentences and the bars that tell a `Difference`."""
 
     @cached_property
     def names(self) -> Names:
         """The names after the change."""
         return Names(self.new)
-
-    @cached_property
-    def events(self) -> list[EventBody]:
-        """The events that were added."""
-        return [entry.what for entry in self.new.entries[len(self.old.entries) :]]
-
-    @property
-    def dropped_rules(self) -> list[str]:
-        """The ids of the rulings and customs that no longer hold."""
-
-        def ids(situation: Situation) -> list[str]:
-            rules = [rule.id for rule in situation.rules_on(self.old.day)]
-            return rules + [custom.id for custom in situation.period.file.customs]
-
-        return [key for key in ids(self.old) if key not in ids(self.new)]
-
-    @cached_property
-    def is_election(self) -> bool:
-        """True if a new parliament is assumed."""
-        is_new_range = self.new.period.id != self.old.period.id
-        return is_new_range or any(isinstance(event, Election) for event in self.events)
-
-    @cached_property
-    def commitments(self) -> list[Commitment]:
-        """The commitments that were added."""
-        added = self.new.commitments.items()
-        return [active.commitment for key, active in added if key not in self.old.commitments]
-
-    @cached_property
-    def analyses(self) -> tuple[Analysis | None, Analysis | None]:
-        """The goal on the record and after the change; the first is None if it is another vote."""
-        if self.is_election:
-            return None, analyze(self.new, "successor")
-        now = _followed(assess(self.new, self.goal))
-        was = _followed(assess(self.old, now.question.goal if now else self.goal))
-        if was and now and was.question.votes[0].step != now.question.votes[0].step:
-            return None, now
-        return was, now
 
     @cached_property
     def changes(self) -> list[Sentence]:
@@ -363,13 +303,6 @@ class Difference:
     def is_same(self) -> bool:
         """True if nothing differs, and `_explain_no_change` has no reason to give for that."""
         return not self._changes
-
-    @cached_property
-    def shifts(self) -> list[VoteShift]:
-        """The votes that the change touches. The first is the one that the bars show."""
-        if self.is_election or self.new.state.is_dissolved:
-            return []
-        return self._successor_shifts or self._pending_shifts() or self._motion_shifts()
 
     @cached_property
     def _changes(self) -> list[Sentence]:
@@ -423,7 +356,7 @@ class Difference:
                     return say_change(
                         "scenario-no-seats", parties=self.names.parties(event.parties)
                     )
-        for motion in self._named_motions:
+        for motion in self.named_motions:
             kind = Goal.parse(motion).decision
             if kind and (reasons := explain_no_count(self.new, kind)):
                 return say_change("scenario-uncounted", reason=as_clause(reasons[0].text))
@@ -480,27 +413,6 @@ class Difference:
             majority=judge_majority(seats, new.not_called, chamber.whole.members).name.lower(),
         )
 
-    @cached_property
-    def _successor_shifts(self) -> list[VoteShift]:
-        """The vote on a next government under each newly backed leader."""
-        new, leaders = self.new, list[Candidate]()
-        if assess(new, self.goal).goal != "successor":
-            return []
-        for commitment in self.commitments:
-            is_support = isinstance(commitment, Backs | Abstains)
-            if is_support and new.procedure.is_on_government(commitment.subject.office):
-                leaders += [
-                    *commitment.subject.candidate,
-                    *map(UnnamedCandidate, commitment.subject.of),
-                ]
-        shifts = []
-        for leader in dict.fromkeys(leaders):
-            if leader == new.government.head:
-                continue
-            if analysis := analyze(new, "successor", under=leader):
-                shifts.append(find_shift(analyze(self.old, "successor", under=leader), analysis))
-        return shifts
-
     def _government_changes(self) -> Iterator[Sentence]:
         """Say whether a government forms, falls or changes, and who gains an office."""
         old, new, names = self.old, self.new, self.names
@@ -523,7 +435,7 @@ class Difference:
         elif new.cabinet != old.cabinet and not new.cabinet.parties:
             key = "scenario-no-party" if old.cabinet.parties else "scenario-no-cabinet"
             yield say_change(key, government=government)
-        elif self._is_majority_shaken or (not new.awaits_government and not self.shifts):
+        elif self.is_majority_shaken or (not new.awaits_government and not self.shifts):
             yield from self._support_changes()
         yield from self._office_changes()
 
@@ -563,7 +475,7 @@ class Difference:
     def _support_changes(self, name: str | None = None) -> Iterator[Sentence]:
         """Say how the government's seats change; ``name`` replaces that by its head."""
         was, now = assess_stability(self.old), assess_stability(self.new)
-        if now is None or self._turns_on_new_lists(now):
+        if now is None or self.turns_on_new_lists(now):
             return
         common: dict[str, Argument] = {
             "government": name or name_government(self.names),
@@ -585,60 +497,16 @@ class Difference:
         elif was.cabinet != now.cabinet:
             yield say_change("scenario-cabinet", cabinet=now.cabinet, before=was.cabinet, **common)
 
-    def _turns_on_new_lists(self, now: Stability) -> bool:
-        """True if a governing party is gone, and new lists that may hold it decide the majority."""
-        old, new = self.old, self.new
-        if not self.is_election or now.has_majority:
-            return False
-        seated, unplaced = now.composition.parties, 0
-        continued = {*seated}
-        for key, seats in seated.items():
-            party = new.parties[key]
-            continued.update(party.predecessors)
-            is_new = key not in old.period.known_parties and key not in old.parties
-            if is_new and not (party.independents or party.predecessors or party.positions):
-                unplaced += seats
-        governing = filter(old.lower_seats_of, organized_parties(old, governing_parties(old)))
-        return not continued.issuperset(governing) and now.supported + unplaced >= now.majority
-
     def _survival_changes(self, *, is_first: bool) -> Iterator[Sentence]:
         """Say how a vote of no confidence would go, if another cabinet or seats change that."""
         if self.new.awaits_government or called_vote(self.new) or self.new.state.is_dissolved:
             return
-        if self.shifts or not self._is_majority_shaken:
+        if self.shifts or not self.is_majority_shaken:
             return
         was, now = analyze(self.old, "censure"), analyze(self.new, "censure")
         if was and now and was.verdict is not now.verdict:
             who = None if is_first else phrase("why-government", who=None)  # else it has been named
             yield describe_survival(find_shift(was, now), who)
-
-    @property
-    def _is_majority_shaken(self) -> bool:
-        """True if the cabinet or the seats change, and the government's side can be counted."""
-        old, new = self.old, self.new
-        is_countable = bool(new.cabinet.parties) or new.government.head == old.government.head
-        return is_countable and (new.cabinet != old.cabinet or new.seats != old.seats)
-
-    @property
-    def _named_motions(self) -> list[str]:
-        """The motions on which votes are assumed."""
-        return [item.motion for item in self.commitments if isinstance(item, Votes) and item.motion]
-
-    def _motion_shifts(self) -> list[VoteShift]:
-        """Return the motions on which votes are assumed; else that of censure, if it has moved."""
-        if self.new.awaits_government:
-            return []
-        named = self._named_motions
-        if self._is_majority_shaken and not self.commitments:
-            return []  # then the government's seats are the figure that moves
-        shifts = []
-        for motion in dict.fromkeys(named or ["censure"]):
-            kind = Goal.parse(motion).decision
-            if kind and why_not_counted(self.new, kind):
-                continue
-            if now := analyze(self.new, motion):
-                shifts.append(find_shift(analyze(self.old, motion), now))
-        return [shift for shift in shifts if named or shift.has_moved]
 
     # --- the next vote ----------------------------------------------------------------------------
 
@@ -652,7 +520,7 @@ class Difference:
                 and shift.after.analysis is self.analyses[1]
             )
             changes += describe_shift(shift, is_verdict_told=is_won_later)
-        if not self.shifts or self.new.awaits_government or self._is_majority_shaken:
+        if not self.shifts or self.new.awaits_government or self.is_majority_shaken:
             return changes
         # What becomes of the government's majority comes before the lesser figures. But where the
         # vote takes another number than a majority of the seats, that would be a second count.
@@ -677,54 +545,10 @@ class Difference:
             )
         ]
 
-    def _pending_shifts(self) -> list[VoteShift]:
-        """Return the next vote, or that on another leader whom the change is about."""
-        was, now = self.analyses
-        if now is None or now.question.goal.kind == "successor":
-            return []
-        is_called = called_vote(self.new) and not called_vote(self.old)
-        if was is None:
-            return [find_shift(None, now)] if is_called else []
-
-        targets = {target for item in self.commitments for target in item.targets}
-        if was.candidate != now.candidate and was.candidate in targets:
-            now = analysis_for(now, was.candidate) or now  # although another is now ahead
-        is_other = was.candidate != now.candidate and not turns_on_quorum(now)
-        shift = find_shift(analysis_for(was, now.candidate) if is_other else was, now)
-        is_on_somebody = not now.question.chooses_cabinet or isinstance(now.candidate, str)
-        has_moved = shift.has_moved or is_other
-        # Without a candidate, the count is for whichever party would find it easiest.
-        if not is_on_somebody and not self.commitments:
-            has_moved = was.verdict is not now.verdict
-        followed = [shift] if has_moved or is_called else []
-
-        if followed and (now.candidate in targets or now.question.contest or not targets):
-            return followed
-        others = [
-            item
-            for item in self._leader_shifts(targets)
-            if item.after.candidate != shift.after.candidate
-        ]
-        meant = [item for item in others if item.after.candidate in targets]
-        return (meant + followed) or others
-
-    def _leader_shifts(self, targets: set[str]) -> Iterator[VoteShift]:
-        """Yield the vote on a government under each candidate or target, where it has moved."""
-        if not self.new.awaits_government:
-            return
-        analyses = dict(analyses_by_leader(self.new))
-        for target in sorted(targets & self.new.period.people.keys()):
-            if analysis := analyze(self.new, "government", under=target):
-                analyses.setdefault(target, analysis)
-        for leader, now in analyses.items():
-            shift = find_shift(analyze(self.old, "government", under=leader), now)
-            if shift.has_moved:
-                yield shift
-
 
 @dataclass(frozen=True)
 class ProcedureDifference:
-    """The part of a `Difference` that no count shows: rules, steps and candidates."""
+    """The part of a `WordedDifference` that no count shows: rules, steps and candidates."""
 
     old: Situation
     new: Situation
