@@ -6,7 +6,7 @@ assumed, so a pledge about a person does not count; nor does a party that has sa
 """
 
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from fractions import Fraction
 from functools import cached_property
@@ -199,6 +199,13 @@ class Combination:
         return claimed_count(self.analysis.situation, self.count.composition, self.supporters)
 
     @property
+    def relevant_claim(self) -> ClaimedCount | None:
+        """Its votes beside a claim, if it lacks votes or is the claimant itself."""
+        if self.claimed and (self.votes_missing or self.claimed.claim.counted == self.votes):
+            return self.claimed
+        return None
+
+    @property
     def turns_on_claim(self) -> bool:
         """True if it lacks votes by the count, and has them by the claim."""
         if not self.votes_missing or self.threshold.kind == "plurality":  # which takes no number
@@ -215,6 +222,11 @@ class Combination:
         return [item for item in declared if item.party not in inside or item.members.is_individual]
 
     @property
+    def is_widely_opposed(self) -> bool:
+        """True if it lacks votes, and has at least half as many `opponents` as supporters."""
+        return not self.is_enough and 0 < self.votes <= 2 * seats_in(self.opponents)
+
+    @property
     def votes_if_joined(self) -> int:
         """Its votes if those who only let it pass voted in favour."""
         return self.votes + sum(self.tolerating.values())
@@ -225,11 +237,40 @@ class Combination:
         return seats_in(self.count.positions) - self.votes_if_joined
 
     @property
+    def others_by_party(self) -> Counter[str]:
+        """The seats of the `others`."""
+        everybody = Counter(self.count.seats_by_party(self.count.positions))
+        return everybody - Counter(self.supporters) - Counter(self.tolerating)
+
+    def other_chambers(self) -> Iterator[tuple[str, int, set[str]]]:
+        """Yield each other chamber of a decision, its route's votes, and who joins only there."""
+        question = self.analysis.question
+        if self.route is None or question.path is None:
+            return
+        chambers = {seats.chamber: vote for vote, seats in enumerate(question.compositions)}
+        for chamber, vote in chambers.items():
+            if chamber != self.count.composition.chamber:
+                seats = self.route.seats_by_party(Action.FOR, vote=vote)
+                moved = {move.party for move in self.route.moves if move.vote == vote}
+                yield chamber, sum(seats.values()), (moved & seats.keys()) - self.supporters.keys()
+
+    @property
     def votes_missing(self) -> int:
         """How many votes it lacks if all `others` vote against."""
         if self.is_enough or not self.is_margin_known:
             return 0
         return max(self.threshold.needed - self.votes, 0)
+
+    @property
+    def votes_to_find(self) -> int:
+        """Its `votes_missing`, unless its end, a claim, a ballot or more backers overtake that."""
+        if self.is_over or self.turns_on_claim or self.held_ballot or self.votes_with_backers:
+            return 0
+        return self.votes_missing
+
+    def votes_below(self, needed: int) -> int:
+        """Return how many votes it lacks of those ``needed`` at another vote; 0 if it `is_over`."""
+        return 0 if self.is_over else max(needed - self.votes, 0)
 
     @property
     def margin(self) -> int | None:

@@ -406,6 +406,15 @@ class QuorumReturns(NamedTuple):
     returns: dict[str, Combination]
     rulings: dict[str, int]
 
+    def beside(self, attended: int) -> dict[str, int]:
+        """Return the attendance with each return that is enough beside those who ``attended``."""
+        at_most = self.quorum - self.shortfall  # on the eve, without any return
+        present = {}
+        for party, item in self.returns.items():
+            if (members := attended + item.votes - at_most) >= self.quorum:
+                present[party] = members
+        return present
+
 
 def find_returns(analysis: Analysis) -> QuorumReturns | None:
     """Return who could restore a quorum; None unless a boycott denies one.

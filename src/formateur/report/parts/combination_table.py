@@ -79,7 +79,6 @@ from formateur.report.wording.pledges import (
     describe_subject,
     name_authors,
 )
-from formateur.voting.tally import Action
 
 MAX_OPTIONS, MAX_OVER = 4, 2  # in a table; and among them, those that came to nothing
 MAX_PARTIES = 8
@@ -207,13 +206,8 @@ def _describe_lost_sitting(
     evidence = vote_evidence(found.analysis)
     if ballot.recorded != "no_quorum" or attended is None:
         return [say("routes-returns-eve", evidence, shortfall=found.shortfall)]
-    at_most = found.quorum - found.shortfall  # on the eve, without any return
-    present = {}
-    for party, item in found.returns.items():
-        if (members := attended + item.votes - at_most) >= found.quorum:
-            present[party] = members
     evidence = event_evidence(names.situation, ballot.entry) + evidence
-    returns, shortfall = _list_returns(present, names), found.quorum - attended
+    returns, shortfall = _list_returns(found.beside(attended), names), found.quorum - attended
     return [say("routes-returns-held", evidence, shortfall=shortfall, returns=returns)]
 
 
@@ -352,24 +346,10 @@ class CombinationRow:
     @property
     def _votes(self) -> str:
         """Its number of votes as text; for a decision of several chambers, the number in each."""
-        row, question = self.combination, self.combination.analysis.question
-        chambers = {seats.chamber: vote for vote, seats in enumerate(question.compositions)}
-        if row.route is None or question.path is None or len(chambers) == 1:
-            return str(row.votes)
-        parts = [str(row.votes)]
-        for chamber, vote in chambers.items():
-            if chamber != row.count.composition.chamber:
-                seats = row.route.seats_by_party(Action.FOR, vote=vote)
-                joining = {move.party for move in row.route.moves if move.vote == vote}
-                others = (joining & seats.keys()) - row.supporters.keys()
-                parts.append(
-                    phrase(
-                        "routes-votes-in",
-                        votes=sum(seats.values()),
-                        chamber=self.names.chamber(chamber),
-                        parties=self.names.parties(others) or None,
-                    )
-                )
+        parts = [str(self.combination.votes)]
+        for chamber, votes, joining in self.combination.other_chambers():
+            name, parties = self.names.chamber(chamber), self.names.parties(joining) or None
+            parts.append(phrase("routes-votes-in", votes=votes, chamber=name, parties=parties))
         return "; ".join(parts)
 
     @cached_property
@@ -405,12 +385,10 @@ class CombinationRow:
     @cached_property
     def _bar(self) -> SeatCount:
         row, chamber = self.combination, self.combination.count.composition
-        everybody = Counter(row.count.seats_by_party(row.count.positions))
-        rest = everybody - Counter(row.supporters) - Counter(row.tolerating)
         sides: dict[Side, Mapping[str, int]] = {
             "attends" if self._threshold.counts == "present" else "for": row.supporters,
             "abstains": row.tolerating,
-            "against" if row.route else "others": rest,
+            "against" if row.route else "others": row.others_by_party,
         }
         rows = []
         for side, seats in sides.items():
@@ -432,11 +410,6 @@ class CombinationRow:
         proposer = first.what.by if first and isinstance(first.what, events.Talks) else None
         backers = row.count.positions_of(Position.FOR) if row.is_of_backers else []
         held = row.held_ballot
-        is_overtaken = row.is_over or row.turns_on_claim or held or row.votes_with_backers
-        shortfall = 0 if is_overtaken else row.votes_missing
-        below_hurdle = 0
-        if self.hurdle and not row.is_over:
-            below_hurdle = max(self.hurdle.needed - row.votes, 0)
         status = say(
             "routes-status",
             self.evidence,
@@ -449,15 +422,15 @@ class CombinationRow:
             rule=None if self.usual_rule in (None, self.rule) else self.rule,
             without=names.parties(origin.without) or None,
             dissent=names.parties(dissenters(names.situation, row.leader)) or None,
-            claim=self._describe_claim(self._claim) if self._claim else None,
-            shortfall=shortfall,
+            claim=self._describe_claim(row.relevant_claim) if row.relevant_claim else None,
+            shortfall=row.votes_to_find,
             kind=row.threshold.kind,
             boycotting=row.boycotting,
             others=row.others,
             then=row.seats_at_end,
             hurdle=self.hurdle.needed if self.hurdle else None,
             reason=self.hurdle.reason if self.hurdle else None,
-            below_hurdle=below_hurdle,
+            below_hurdle=row.votes_below(self.hurdle.needed) if self.hurdle else 0,
             total=row.votes_with_backers,
             weak=describe_hedged_seats(backers, names.situation, follows_total=False),
             **(held_arguments(held, str(row.leader), names) if held else {"votes": None}),
@@ -489,14 +462,6 @@ class CombinationRow:
             arguments["unplaced"] = seats_in(stability.unplaced)
         return arguments
 
-    @property
-    def _claim(self) -> ClaimedCount | None:
-        """Its votes beside a claim, if it lacks votes or is the claimant itself."""
-        row = self.combination
-        if row.claimed and (row.votes_missing or row.claimed.claim.counted == row.votes):
-            return row.claimed
-        return None
-
     def _describe_claim(self, count: ClaimedCount) -> str:
         """Word a claim briefly; if the row turns on it, `objections` says whose it is."""
         arguments = claim_arguments(count, self.names)
@@ -516,8 +481,8 @@ class CombinationRow:
         named = event_evidence(situation, *row.origin.evidence)
         if row.origin.status in (*RoundStatus, "failed"):  # then the status gives its date
             named = told_evidence(situation, *row.origin.evidence[:1]) + named
-        if self._claim:
-            named += event_evidence(situation, self._claim.claim.entry)
+        if row.relevant_claim:
+            named += event_evidence(situation, row.relevant_claim.claim.entry)
         if row.origin.status == "mandate":
             named = holder_evidence(situation, str(row.leader)) + named
         if row.is_forecast:
@@ -545,15 +510,13 @@ class CombinationRow:
         if len(found) > MAX_PLEDGES + 1:
             evidence = evidence_in(*found[MAX_PLEDGES:])
             found[MAX_PLEDGES:] = [say("routes-more", evidence, number=len(found) - MAX_PLEDGES)]
-        if self._claim and row.turns_on_claim:
-            evidence = event_evidence(situation, self._claim.claim.entry) or self.evidence
-            arguments = claim_arguments(self._claim, self.names)
+        if row.relevant_claim and row.turns_on_claim:
+            evidence = event_evidence(situation, row.relevant_claim.claim.entry) or self.evidence
+            arguments = claim_arguments(row.relevant_claim, self.names)
             found.append(say("routes-disputed", evidence, **arguments))
-        # Opponents are worth a mention if they are at least half as many as its supporters.
-        seats = seats_in(row.opponents)
-        if not row.is_enough and row.votes > 0 and 2 * seats >= row.votes:
+        if row.is_widely_opposed:
             evidence = vote_evidence(row.analysis, statements_of(row.opponents), row.count)
-            hedge = describe_hedged_seats(row.opponents, situation)
+            seats, hedge = seats_in(row.opponents), describe_hedged_seats(row.opponents, situation)
             found.append(say("routes-opponents", evidence, seats=seats, hedge=hedge))
         found += [self.describe_setback(entry) for entry in row.setbacks]
         return tuple(dict.fromkeys(found))
