@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
-from formateur.formatting import fold_text
+from formateur.spelling import fold_text
 
 # One line for each month, weekday and relative day, in the languages of many news agencies
 MONTHS = """

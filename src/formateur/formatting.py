@@ -3,7 +3,6 @@
 import re
 import shlex
 import sys
-import unicodedata
 from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
@@ -11,15 +10,12 @@ from fractions import Fraction
 from math import log10
 from pathlib import Path
 
+from formateur.spelling import fold_text
+
 MONTHS = (
     "January", "February", "March", "April", "May", "June",
     "July", "August", "September", "October", "November", "December",
 )  # fmt: skip
-PLAIN_LETTERS = str.maketrans(
-    {"ø": "o", "đ": "d", "ł": "l", "æ": "ae", "ð": "d", "þ": "th", "ı": "i", "œ": "oe"}
-    # Letters that Arabic writers use for each other, and their Persian and Kurdish forms.
-    | dict(zip("ىیێکةەڕڵۆ", "يييكههرلو", strict=True))
-)
 # YAML 1.1 reads these as booleans or null, so they cannot be ids.
 RESERVED_WORDS = frozenset({"y", "n", "yes", "no", "on", "off", "true", "false", "null"})
 MAX_ID_CHARACTERS = 100  # YAML cannot read a key of more than 1,024
@@ -47,16 +43,6 @@ def printable(text: str) -> str:
     """Return untrusted text on one line, without characters that could steer a terminal."""
     line = " ".join(text.split())
     return line if line.isprintable() else "".join(filter(str.isprintable, line))
-
-
-def fold_text(text: str) -> str:
-    """Return text in lower case without diacritics, for comparing spellings.
-
-    >>> fold_text("Löfven"), fold_text("Micheál")
-    ('lofven', 'micheal')
-    """
-    decomposed = unicodedata.normalize("NFKD", text.casefold().translate(PLAIN_LETTERS))
-    return "".join(char for char in decomposed if not unicodedata.combining(char))
 
 
 def count(number: int, noun: str, plural: str | None = None) -> str:

@@ -13,9 +13,9 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, Route, expect
 
 import formateur as fm
-from formateur.formatting import fold_text
 from formateur.record.catalog.countries import countries, demonyms
 from formateur.record.catalog.library import RECORD_DATE
+from formateur.spelling import fold_text
 from formateur.web.redirects import Redirects
 
 pytestmark = pytest.mark.browser

@@ -3,8 +3,8 @@
 import pytest
 
 import formateur as fm
-from formateur.arabic import is_arabic, short_names
 from formateur.errors import FormateurError
+from formateur.spelling import is_arabic, short_names
 from helpers.samples import sampled
 
 ARABIC_FORMATIONS = [

@@ -11,8 +11,8 @@ from formateur.cli import run
 from formateur.editing.party_matching import PartyMatcher
 from formateur.importers.polls.poll_reader import read_polls
 from formateur.polling.typed_poll import parse_poll
-from formateur.record.state.party_names import name_words
 from formateur.report.wording.naming import Names
+from formateur.spelling import name_words
 from helpers.samples import POLITIES
 
 

@@ -38,7 +38,7 @@ from formateur.editing.writing import (
     describe_record,
 )
 from formateur.errors import FormateurError, Problem, RecordError, SentenceError, UnknownNameError
-from formateur.formatting import count, fold_text, format_date
+from formateur.formatting import count, format_date
 from formateur.record.descriptions import (
     describe_commitment,
     describe_entry,
@@ -49,6 +49,7 @@ from formateur.record.events import CompleteRecord, HeldBallot
 from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Lapse, decides_on
+from formateur.spelling import fold_text
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import unique_name, validate_event
 from formateur.storage.overlays.identities import renamed_period

@@ -14,13 +14,14 @@ from formateur.editing.party_matching import (
     PartyMatcher,
 )
 from formateur.errors import FormateurError, ModelError
-from formateur.formatting import count, fold_text, format_date, join_list, make_id
+from formateur.formatting import count, format_date, join_list, make_id
 from formateur.record.derived.election_counts import held_elections
 from formateur.record.events import BlocChange, Election, SeatsHeld
 from formateur.record.model.schema import Party, PolicyPosition, split_of
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER, house_ids
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX
+from formateur.spelling import fold_text
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.event_data import unique_name, validate_event
 from formateur.storage.party_aliases import NEW_PARTY

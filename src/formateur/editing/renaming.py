@@ -15,10 +15,10 @@ from typing import Any
 from formateur.editing.corrections import Original
 from formateur.editing.typed_events import FreeSentence, TypedEvent
 from formateur.editing.writing import Addition, FileDraft
-from formateur.formatting import fold_text
 from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Situation
 from formateur.record.state.person_names import find_person
+from formateur.spelling import fold_text
 from formateur.storage.overlays.identities import respelt
 from formateur.storage.overlays.log import without_overlays
 from formateur.voting.references import find_references

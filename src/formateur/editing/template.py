@@ -12,12 +12,13 @@ from pydantic import TypeAdapter, ValidationError
 from formateur.constitution.outline import Outline, complete_outline, expand_outline
 from formateur.constitution.procedure import Procedure
 from formateur.errors import FormateurError, UnknownNameError
-from formateur.formatting import capitalize, fold_text, format_date
+from formateur.formatting import capitalize, format_date
 from formateur.record.catalog.countries import find_place, nearest_country
 from formateur.record.catalog.library import EXAMPLES, library_constitutions
 from formateur.record.catalog.release import PACKAGED
 from formateur.record.model.schema import FORMAT
 from formateur.record.polity import Period
+from formateur.spelling import fold_text
 from formateur.storage.checks.header_checks import NOTES_SOURCE
 from formateur.storage.files import load_constitution
 from formateur.storage.formats.atomic_write import has_content, save_new

@@ -17,17 +17,12 @@ from formateur.errors import FormateurError, Problem, RecordError, file_error
 from formateur.importers import MAX_BYTES
 from formateur.importers.http import Client, unreadable_answer
 from formateur.importers.parsing import Limits, ParseError
-from formateur.record.catalog.countries import (
-    code_of,
-    country,
-    country_of,
-    normalize_name,
-    sovereign_of,
-)
+from formateur.record.catalog.countries import code_of, country, country_of, sovereign_of
 from formateur.record.catalog.library import library_polities
 from formateur.record.catalog.party_classes import FIRST_YEAR, Classification, Membership
 from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
+from formateur.spelling import normalize_name
 from formateur.storage.formats.sheets import read_sheet
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.storage.polities import library_polity

@@ -26,10 +26,10 @@ from formateur.errors import (
     file_error,
     nearest,
 )
-from formateur.formatting import fold_text
 from formateur.importers.row_names import RowNames
 from formateur.importers.table_files import require_spelling
 from formateur.polling.poll_vocabulary import ColumnRole, match_role
+from formateur.spelling import fold_text
 from formateur.storage.formats.cell_values import find_date_order, parse_count, parse_last_day
 from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import find_alias

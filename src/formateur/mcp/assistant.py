@@ -25,7 +25,6 @@ from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_as
 from formateur.polling.typed_poll import PartyFigures
 from formateur.questions.arguments import LibraryName, situation_of, today
 from formateur.questions.day_questions import mark_if_assumed
-from formateur.record.catalog.countries import normalize_name
 from formateur.record.catalog.library import library_polities, polity_id_of
 from formateur.record.model.commitments import NewTerms
 from formateur.record.polity import Situation
@@ -36,6 +35,7 @@ from formateur.report.listings.event_list import events_report
 from formateur.report.listings.newer_reports import with_newer_reports
 from formateur.report.listings.stale import stale_report
 from formateur.scenarios.scenario import Scenario
+from formateur.spelling import normalize_name
 from formateur.storage.files import load_or_library
 from formateur.storage.lookup import find_in_library
 from formateur.web.addresses import day_page, place_of, published_days, year_address

@@ -7,7 +7,7 @@ patterns are for text in lower case without accents.
 
 import re
 
-from formateur.formatting import fold_text
+from formateur.spelling import fold_text
 
 # Who.
 HEAD = (

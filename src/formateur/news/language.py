@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import TYPE_CHECKING
 
-from formateur.formatting import fold_text
+from formateur.spelling import fold_text
 
 if TYPE_CHECKING:
     from babel import Locale

@@ -12,12 +12,12 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from formateur.formatting import fold_text
 from formateur.history.succession import person_of, terms
 from formateur.record.catalog.cache import PACKAGE, cached, files_in
 from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.events import HeadOfStateChange
 from formateur.record.model.schema import Person
+from formateur.spelling import fold_text
 from formateur.storage.polity_folder import PolityFolder
 
 AFTERMATH = timedelta(days=7)  # for which a head's fall is still news

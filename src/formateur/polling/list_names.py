@@ -8,14 +8,15 @@ from functools import cached_property
 from itertools import chain
 
 from formateur.errors import FormateurError, nearest
-from formateur.formatting import fold_text, make_id
+from formateur.formatting import make_id
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.record.catalog.countries import sovereign_of
 from formateur.record.model.electoral_systems import ElectoralSystem
 from formateur.record.model.polls import ElectoralList, list_members
 from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import PartyNames, name_words, recorded_names
+from formateur.record.state.party_names import PartyNames, recorded_names
+from formateur.spelling import fold_text, name_words
 from formateur.storage.party_aliases import NEW_PARTY, find_alias
 from formateur.storage.poll_files import polled_party_ids
 

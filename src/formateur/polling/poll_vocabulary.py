@@ -5,7 +5,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from formateur.formatting import fold_text
+from formateur.spelling import fold_text
 from formateur.storage.formats.cell_values import COUNT, parse_count, parse_decimal
 
 

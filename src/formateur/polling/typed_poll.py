@@ -10,10 +10,10 @@ from formateur.polling.electoral_law import chamber_size, reference_polity
 from formateur.polling.list_names import ListNames, describe_shortened
 from formateur.polling.poll_vocabulary import ColumnRole, PollFigure, match_role
 from formateur.polling.vote_shares import PrintedPoll
-from formateur.record.catalog.countries import normalize_name
 from formateur.record.model.polls import MIN_TOTAL
 from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
+from formateur.spelling import normalize_name
 from formateur.storage.party_aliases import read_aliases
 from formateur.syntax.normalization import strip_question
 

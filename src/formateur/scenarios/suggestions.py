@@ -20,7 +20,7 @@ from formateur.record.derived.bargaining import current_talks
 from formateur.record.descriptions import conjugate, describe_commitment
 from formateur.record.events import Commit
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import fold_word, name_words
+from formateur.spelling import fold_word, name_words
 from formateur.syntax.alliances import initials
 from formateur.syntax.grammar import TokenizedSentence
 from formateur.syntax.vocabulary import FILLERS, LINKING_WORDS, stem, tokenize

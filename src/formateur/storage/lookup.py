@@ -15,7 +15,6 @@ from formateur.record.catalog.countries import (
     describe_non_country,
     find_place,
     nearest_country,
-    normalize_name,
 )
 from formateur.record.catalog.library import (
     HISTORY_FILE,
@@ -31,6 +30,7 @@ from formateur.record.catalog.library import (
     read_data,
 )
 from formateur.record.polity import Polity
+from formateur.spelling import normalize_name
 from formateur.storage.formats.yaml_reader import quote_value
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_folder import PolityFolder

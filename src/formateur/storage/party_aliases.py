@@ -8,7 +8,7 @@ from itertools import chain
 from pathlib import Path
 
 from formateur.record.catalog.library import user_folder
-from formateur.record.state.party_names import name_words
+from formateur.spelling import name_words
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.csv_format import write_csv
 from formateur.storage.formats.sheets import read_sheet

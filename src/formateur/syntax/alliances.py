@@ -10,7 +10,8 @@ from collections.abc import Iterator, Sequence
 
 from formateur.record.events import Talks
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import name_words, printed_names, recorded_names
+from formateur.record.state.party_names import printed_names, recorded_names
+from formateur.spelling import name_words
 
 MIN_INITIALS = 2
 

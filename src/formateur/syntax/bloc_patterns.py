@@ -12,7 +12,7 @@ from formateur.record.descriptions import describe_names
 from formateur.record.model.commitments import Backs, StaysAway
 from formateur.record.model.schema import Membership
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import name_words
+from formateur.spelling import name_words
 from formateur.syntax.grammar import (
     Data,
     Interpretations,

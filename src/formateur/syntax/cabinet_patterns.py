@@ -9,7 +9,7 @@ from formateur.record.model.commitments import Backs
 from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER
-from formateur.record.state.party_names import name_words
+from formateur.spelling import name_words
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import HEAD_OF_STATE, person_name

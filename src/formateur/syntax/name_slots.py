@@ -28,18 +28,14 @@ import re
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 
-from formateur.arabic import LATIN_ARTICLES
 from formateur.formatting import make_id
 from formateur.record.catalog.countries import code_of, place_of_demonym
 from formateur.record.descriptions import describe_office
 from formateur.record.model.schema import Person
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import (
-    NameIndex,
-    match_transliteration,
-    name_words,
-)
+from formateur.record.state.party_names import NameIndex, match_transliteration
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX, find_person
+from formateur.spelling import LATIN_ARTICLES, name_words
 from formateur.syntax.alliances import find_alliance, groups_of_independents, parties_of_community
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.vocabulary import (

@@ -10,9 +10,8 @@ from datetime import date
 
 from formateur.dates import DateMention, find_dates, find_impossible_date
 from formateur.errors import SentenceError
-from formateur.formatting import fold_text
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import name_words
+from formateur.spelling import fold_text, name_words
 from formateur.syntax.grammar import SENTENCE_PATTERNS
 from formateur.syntax.name_slots import is_country_word
 from formateur.syntax.unread_words import BESIDE_ANYTHING, BESIDE_DEED, LIMIT, may_go_unread

@@ -15,7 +15,7 @@ from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.descriptions import describe_office, fill_template
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import name_words
+from formateur.spelling import name_words
 from formateur.syntax.grammar import (
     Data,
     Interpretations,

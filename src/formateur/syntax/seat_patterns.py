@@ -9,7 +9,7 @@ from formateur.errors import ModelError
 from formateur.formatting import join_list, make_id
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER
-from formateur.record.state.party_names import name_words
+from formateur.spelling import name_words
 from formateur.syntax.grammar import (
     Data,
     Interpretations,

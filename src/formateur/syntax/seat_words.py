@@ -2,7 +2,7 @@
 
 import re
 
-from formateur.formatting import fold_text
+from formateur.spelling import fold_text
 
 VACANT, NOT_CALLED = "vacant", "not_called"  # the fields of an election, in place of a party's id
 UNHELD = (VACANT, NOT_CALLED)

@@ -20,7 +20,7 @@ from formateur.record.derived.first_vote import awaited_first_vote
 from formateur.record.descriptions import describe_last_step
 from formateur.record.events.votes import pending_motions
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import name_words
+from formateur.spelling import name_words
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.name_slots import is_name_part, skip_country
 from formateur.syntax.vocabulary import CHAMBER_PATTERN

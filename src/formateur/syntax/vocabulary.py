@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
-from formateur.record.state.party_names import TOKEN, fold_word
+from formateur.spelling import TOKEN, fold_word
 
 
 def word_set(text: str) -> frozenset[str]:

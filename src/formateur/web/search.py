@@ -11,13 +11,12 @@ from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
 from formateur.analysis.goals.vote_menu import VOTE_KINDS
-from formateur.formatting import PLAIN_LETTERS, capitalize
+from formateur.formatting import capitalize
 from formateur.record.catalog.countries import (
     countries,
     country,
     country_of,
     demonyms,
-    normalize_name,
     places,
     sovereign_of,
 )
@@ -29,6 +28,7 @@ from formateur.record.catalog.library import (
 )
 from formateur.report.document.messages import phrase
 from formateur.report.world.query import region_names
+from formateur.spelling import PLAIN_LETTERS, normalize_name
 from formateur.storage.files import load_or_library
 from formateur.storage.old_files import own_polities
 from formateur.web.addresses import year_address

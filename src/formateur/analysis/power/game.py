@@ -50,10 +50,11 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import step_label
 from formateur.constitution.steps import motion_key
 from formateur.errors import FormateurError, UnknownNameError
-from formateur.formatting import count, fold_text, format_date
+from formateur.formatting import count, format_date
 from formateur.record.descriptions import describe_chamber
 from formateur.record.polity import Situation, require_situation
 from formateur.record.state.chambers import UPPER
+from formateur.spelling import fold_text
 from formateur.voting.chamber import Composition
 from formateur.voting.inequality import inequality
 from formateur.voting.rules import (

@@ -4,8 +4,8 @@ import re
 from collections.abc import Callable, Sequence
 from datetime import date, timedelta
 
-from formateur.formatting import fold_text
 from formateur.importers.results.result_table import YEAR
+from formateur.spelling import fold_text
 
 # Patterns for a part of a heading, in lower case and without accents.
 PARTY_HEADING = re.compile(

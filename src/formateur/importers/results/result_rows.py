@@ -9,7 +9,6 @@ from collections import Counter
 from collections.abc import Sequence
 from datetime import date
 
-from formateur.formatting import fold_text
 from formateur.importers.results.result_headings import (
     MARK,
     NOT_WON_HEADING,
@@ -20,6 +19,7 @@ from formateur.importers.results.result_headings import (
     without_other_years,
 )
 from formateur.importers.results.result_table import YEAR, ResultColumns, ResultTable, Rows
+from formateur.spelling import fold_text
 from formateur.syntax.seat_words import TOTAL, match_seat_word
 
 MAX_SELECTIONS = 60

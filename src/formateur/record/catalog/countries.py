@@ -13,9 +13,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from formateur.arabic import short_names, without_article
 from formateur.errors import UnknownPlaceError
-from formateur.formatting import capitalize, fold_text, join_list
+from formateur.formatting import capitalize, join_list
 from formateur.record.catalog.cache import cached
 from formateur.record.catalog.library import (
     LIBRARY,
@@ -24,6 +23,7 @@ from formateur.record.catalog.library import (
     polity_id_of,
     read_data,
 )
+from formateur.spelling import fold_text, normalize_name, short_names
 
 PLACES = LIBRARY / "places.yaml"  # regions and former countries
 DEMONYMS = Path(__file__).with_name("demonyms.yaml")  # English, and no part of a record
@@ -136,12 +136,6 @@ def country_of(name: str) -> str:
     ('GB-NIR', 'FIN', '')
     """
     return _slugs().get(polity_id_of(name.removesuffix("-rules")), "")
-
-
-def normalize_name(name: str) -> str:
-    """Return a name as it is compared: small letters, no accents, no article."""
-    words = map(without_article, re.findall(r"\w+", fold_text(name)))
-    return " ".join(words).removeprefix("the ")
 
 
 @cache

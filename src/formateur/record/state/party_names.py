@@ -7,17 +7,22 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import Any, Protocol
 
-from formateur.arabic import is_arabic, short_names, starts_with_name, without_article
 from formateur.errors import ModelError
-from formateur.formatting import fold_text, join_list
+from formateur.formatting import join_list
 from formateur.record.model.event import Entry
 from formateur.record.model.schema import Membership, Party, Person
 from formateur.record.state.blocs import Bloc
+from formateur.spelling import (
+    is_arabic,
+    name_words,
+    plain_words,
+    short_names,
+    starts_with_name,
+)
 
-TOKEN = re.compile(r"['’]s\b|\d+\.\d+|[^\W_]+\+?|[,;:()/%…=?<>≤≥]|\.\.\.")
 DORMANT_YEARS = 10  # after the election that cost a party its seats, until it counts as defunct
 MAX_INITIALS = 3  # letters up to which any name is an abbreviation: Vp
 
@@ -266,32 +271,6 @@ class PartyNames:
 
 
 # --- comparing names ------------------------------------------------------------------------------
-
-
-@lru_cache(maxsize=8192)
-def name_words(text: str) -> tuple[str, ...]:
-    """Return the words of a name for comparison: lower case, no accents, no leading "the".
-
-    Examples
-    --------
-    >>> name_words("The Grüne/EFA")
-    ('grune', '/', 'efa')
-    """
-    words = tuple(map(fold_word, TOKEN.findall(text)))
-    return words[1:] if words[:1] == ("the",) else words
-
-
-def fold_word(word: str) -> str:
-    """Return a word in lower case, with a straight apostrophe, and no accent or Arabic article."""
-    if word.isascii():
-        return word.lower()
-    return without_article(fold_text(word)).replace("’", "'")
-
-
-@lru_cache(maxsize=8192)
-def plain_words(name: str) -> tuple[str, ...]:
-    """Return the `name_words` of a name without its punctuation."""
-    return tuple(re.findall(r"\w+\+?", " ".join(name_words(fold_text(name)))))
 
 
 def _match(name: str, bearers: Mapping[str, Any], forms: Iterable[NameForm]) -> list[str]:

@@ -3,9 +3,8 @@
 import re
 from collections.abc import Mapping
 
-from formateur.arabic import LATIN_ARTICLES, is_same_spelling
-from formateur.formatting import fold_text
 from formateur.record.model.schema import Person
+from formateur.spelling import LATIN_ARTICLES, fold_text, is_same_spelling
 
 # What tells a child from the parent. A single letter is an initial, and "Sr." is the parent.
 GENERATIONAL_SUFFIX = re.compile(r"jr|filho|fils|neto|(?=..)x{0,2}(ix|iv|v?i{0,3})")

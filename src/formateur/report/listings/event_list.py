@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 
 from formateur.formatting import sentence
-from formateur.record.catalog.countries import normalize_name
 from formateur.record.descriptions import describe_commitment, describe_event
 from formateur.record.polity import Situation
 from formateur.report.document.messages import format_day, phrase, say_note, statement
@@ -11,6 +10,7 @@ from formateur.report.document.reports import Report
 from formateur.report.document.sections import Chronology, DatedLine, Lead, Table
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.fact_evidence import event_evidence
+from formateur.spelling import normalize_name
 
 MAX_LINES = 10
 

@@ -12,10 +12,11 @@ from typing import Any
 
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import join_list
-from formateur.record.catalog.countries import code_of, country, normalize_name
+from formateur.record.catalog.countries import code_of, country
 from formateur.report.document.columns import Column
 from formateur.report.world.polity_tables import TABLES, world_columns
 from formateur.report.world.rows import NOT_APPLICABLE, Cells
+from formateur.spelling import normalize_name
 
 MAX_LENGTH = 1000
 SYNTAX = re.compile(r"([\w -]+)(!=|>=|<=|==?|>|<|~)(.*)", re.DOTALL)

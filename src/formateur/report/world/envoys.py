@@ -6,10 +6,9 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from formateur.arabic import starts_with_name
 from formateur.errors import FormateurError
 from formateur.formatting import join_list
-from formateur.record.catalog.countries import code_of, country_in_sentence, normalize_name
+from formateur.record.catalog.countries import code_of, country_in_sentence
 from formateur.record.catalog.library import RECORD_DATE, polity_id_of
 from formateur.record.derived.patron_acts import PatronAct, patron_acts
 from formateur.record.polity import Period
@@ -21,6 +20,7 @@ from formateur.report.events.patron_events import describe_act
 from formateur.report.wording.drafts import compose_line
 from formateur.report.world.polity_tables import world_tables
 from formateur.report.world.rows import ENVOY_NAMES, Cells, WorldRow, plain_cells
+from formateur.spelling import normalize_name, starts_with_name
 from formateur.storage.files import load_or_library
 
 

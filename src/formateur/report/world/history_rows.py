@@ -27,7 +27,6 @@ from formateur.history.waits import (
     polity_waits,
     resulting_cabinets,
 )
-from formateur.record.catalog.countries import normalize_name
 from formateur.record.events import CabinetChange, ChamberDissolution, Election, SeatsHeld
 from formateur.record.model.event import Aspect, Subject
 from formateur.record.model.schema import membership
@@ -40,6 +39,7 @@ from formateur.report.world.cells import (
     rule_cells,
 )
 from formateur.report.world.rows import NOT_APPLICABLE, WITHOUT_GOVERNMENT, Cells, WorldRow
+from formateur.spelling import normalize_name
 
 
 def library_key(polity: Polity, name: object) -> str | None:

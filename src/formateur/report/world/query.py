@@ -16,7 +16,6 @@ from formateur.record.catalog.countries import (
     eu_memberships,
     find_place,
     nearest_country,
-    normalize_name,
     sovereign_of,
     world_regions,
 )
@@ -53,6 +52,7 @@ from formateur.report.world.rows import (
     WorldRow,
     days_between,
 )
+from formateur.spelling import normalize_name
 
 EU = "EU"
 # Votes, exits and changes of seats may be missing on any day; see

@@ -7,7 +7,8 @@ from datetime import date
 
 from formateur.dates import MONTH, parse_day
 from formateur.errors import OpenQuestionError, TableReading
-from formateur.formatting import fold_text, format_date
+from formateur.formatting import format_date
+from formateur.spelling import fold_text
 from formateur.voting.scalars import YEARS
 
 DAY_FIRST, MONTH_FIRST = "day-first", "month-first"

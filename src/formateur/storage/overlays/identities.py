@@ -9,7 +9,6 @@ from math import inf
 from operator import getitem
 from typing import Any, cast
 
-from formateur.formatting import fold_text
 from formateur.record.events import Act, GovernmentChange
 from formateur.record.events.parties import NewLeader, PartySwitch
 from formateur.record.model.event import Entry, Event
@@ -17,6 +16,7 @@ from formateur.record.model.polity_files import PolityFile
 from formateur.record.model.schema import OverlayFile, Party, PeriodFile, Person
 from formateur.record.polity import Period, Polity
 from formateur.record.state.person_names import find_namesake, find_person, is_same_person
+from formateur.spelling import fold_text
 from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name
 from formateur.voting.references import Reference, ReferenceKind
 

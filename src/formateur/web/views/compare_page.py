@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 from markupsafe import Markup
 
 from formateur.constitution.step_text import country_label
-from formateur.formatting import PLAIN_LETTERS, capitalize, format_date
-from formateur.record.catalog.countries import country, eu_memberships, normalize_name
+from formateur.formatting import capitalize, format_date
+from formateur.record.catalog.countries import country, eu_memberships
 from formateur.record.catalog.library import LIBRARY, polity_id_of
 from formateur.record.catalog.party_classes import Classification
 from formateur.record.polity import Polity
@@ -45,6 +45,7 @@ from formateur.report.world.rows import (
     WITHOUT_GOVERNMENT,
     WorldRow,
 )
+from formateur.spelling import PLAIN_LETTERS, normalize_name
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.polity_cache import cached_for_polity
 from formateur.web.addresses import day_address

@@ -5,8 +5,8 @@ from datetime import date
 from formateur.errors import FormateurError
 from formateur.news.article import parse_article
 from formateur.news.reading import read_article
-from formateur.record.catalog.countries import normalize_name
 from formateur.record.catalog.library import is_shared
+from formateur.spelling import normalize_name
 from formateur.storage.files import load_period
 from formateur.storage.lookup import find_period
 from formateur.web.render import render, templates

@@ -5,7 +5,7 @@ from datetime import date
 
 from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
-from formateur.formatting import capitalize, fold_text
+from formateur.formatting import capitalize
 from formateur.importers.contact import (
     WHY_CONTACT,
     read_contact,
@@ -16,6 +16,7 @@ from formateur.record.catalog.library import is_library_polity, library_polities
 from formateur.report.document.messages import as_heading
 from formateur.report.listings.newer_reports import report_counts
 from formateur.report.listings.stale import overdue_items
+from formateur.spelling import fold_text
 from formateur.web.render import render, templates
 from formateur.web.server.answering.remedies import for_browser
 from formateur.web.server.answering.tools import describe_error

@@ -1,6 +1,7 @@
-"""Arabic names as people write them: shortened, with or without the article, and in Latin letters.
+"""Names as people write them, and the folded forms in which they are compared.
 
-The record has تحالف الفتح, the Fatah Alliance. People drop its first word, or the article too:
+Case, accents and a leading "the" make no difference. Arabic names are also shortened. The record
+has تحالف الفتح, the Fatah Alliance, and people drop its first word, or the article too:
 
 >>> list(short_names("تحالف الفتح")), without_article("الفتح")
 (['الفتح'], 'فتح')
@@ -15,9 +16,16 @@ In Latin letters, the same name is spelt in many ways. Short vowels are not writ
 """
 
 import re
+import unicodedata
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
+PLAIN_LETTERS = str.maketrans(
+    {"ø": "o", "đ": "d", "ł": "l", "æ": "ae", "ð": "d", "þ": "th", "ı": "i", "œ": "oe"}
+    # Letters that Arabic writers use for each other, and their Persian and Kurdish forms.
+    | dict(zip("ىیێکةەڕڵۆ", "يييكههرلو", strict=True))
+)
+TOKEN = re.compile(r"['’]s\b|\d+\.\d+|[^\W_]+\+?|[,;:()/%…=?<>≤≥]|\.\.\.")
 ARTICLE = "ال"
 LATIN_ARTICLES = ("al", "el")
 SCRIPT = re.compile(r"[\u0600-\u06ff]")
@@ -41,6 +49,48 @@ SOUNDS = (
     (r"(?<=[aeiu])h$", ""),
     (r"(.)\1", r"\1"),
 )
+
+
+def fold_text(text: str) -> str:
+    """Return text in lower case without diacritics, for comparing spellings.
+
+    >>> fold_text("Löfven"), fold_text("Micheál")
+    ('lofven', 'micheal')
+    """
+    decomposed = unicodedata.normalize("NFKD", text.casefold().translate(PLAIN_LETTERS))
+    return "".join(char for char in decomposed if not unicodedata.combining(char))
+
+
+def fold_word(word: str) -> str:
+    """Return a word in lower case, with a straight apostrophe, and no accent or Arabic article."""
+    if word.isascii():
+        return word.lower()
+    return without_article(fold_text(word)).replace("’", "'")
+
+
+@lru_cache(maxsize=8192)
+def name_words(text: str) -> tuple[str, ...]:
+    """Return the words of a name for comparison: lower case, no accents, no leading "the".
+
+    Examples
+    --------
+    >>> name_words("The Grüne/EFA")
+    ('grune', '/', 'efa')
+    """
+    words = tuple(map(fold_word, TOKEN.findall(text)))
+    return words[1:] if words[:1] == ("the",) else words
+
+
+@lru_cache(maxsize=8192)
+def plain_words(name: str) -> tuple[str, ...]:
+    """Return the `name_words` of a name without its punctuation."""
+    return tuple(re.findall(r"\w+\+?", " ".join(name_words(fold_text(name)))))
+
+
+def normalize_name(name: str) -> str:
+    """Return a name as it is compared: small letters, no accents, no article."""
+    words = map(without_article, re.findall(r"\w+", fold_text(name)))
+    return " ".join(words).removeprefix("the ")
 
 
 def is_arabic(text: str | None) -> bool:
