@@ -17,7 +17,7 @@ from formateur.editing.add import propose_event
 from formateur.history import succession, waits
 from formateur.record.catalog.library import LIBRARY, RECORD_DATE, user_record
 from formateur.record.model import event
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.storage import polity_folder
 from formateur.storage.formats.yaml_edit import append_events, find_entry
 from formateur.storage.formats.yaml_reader import read_yaml

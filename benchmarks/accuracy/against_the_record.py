@@ -29,7 +29,7 @@ from formateur.cli.options import Scheduler, Workers, job_runner
 from formateur.forecasting.track_record import track_record
 from formateur.formatting import join_list
 from formateur.record.catalog.library import RECORD_DATE
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.report.document.sections import Table
 from formateur.report.listings.coverage import coverage_report
 from formateur.storage.files import load_formation

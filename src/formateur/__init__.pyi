@@ -30,9 +30,9 @@ from .questions.list_questions import compare as compare
 from .record.catalog.library import library_constitutions as library_constitutions
 from .record.catalog.library import library_formations as library_formations
 from .record.catalog.library import library_polities as library_polities
-from .record.polity import Formation as Formation
+from .record.period import Formation as Formation
 from .record.polity import Polity as Polity
-from .record.polity import Situation as Situation
+from .record.situation import Situation as Situation
 from .reform.counterfactual import evaluate_reform as evaluate_reform
 from .report.answers.assumptions import assume as assume
 from .report.answers.forecast import Forecast as Forecast

@@ -36,7 +36,7 @@ from formateur.analysis.divisions import REVERSED, Division
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.goals.members import MemberRange
 from formateur.history.succession import polities
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import chamber_count
 from formateur.report.polity.ballot_builder import BALLOT_CHOICES, BallotBuilder, create_votes

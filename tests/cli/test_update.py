@@ -11,7 +11,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.importers import http
 from formateur.record.catalog.library import user_record
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from helpers.services import ITEM, UNKNOWN, Answer, Binding, Service, sparql, statement
 
 pytestmark = [pytest.mark.past_record, pytest.mark.usefixtures("parser_in_process")]

@@ -23,7 +23,7 @@ from formateur.editing.undo import delete_events, undo_change, user_events
 from formateur.editing.writing import FileDraft
 from formateur.polling.poll_average import last_election
 from formateur.record.catalog.library import user_record
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from helpers.samples import sampled
 
 pytestmark = pytest.mark.past_record

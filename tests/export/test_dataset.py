@@ -11,7 +11,7 @@ import pytest
 
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.export.dataset import KINDS, export, situation_report, tables
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.report.answers.brief import brief
 from formateur.report.document.codebook import columns_of, load_codebook
 from formateur.report.document.sections import Row, Table

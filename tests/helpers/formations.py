@@ -10,7 +10,7 @@ from random import Random
 from typing import Any
 
 from formateur.constitution.constitution import Constitution
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from helpers.small import constitution_from_data, formation_from_events
 from oracle.record import Formation
 

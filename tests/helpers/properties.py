@@ -31,7 +31,7 @@ from formateur.analysis.results import Analysis, Verdict
 from formateur.analysis.routing.routes import Route
 from formateur.record.events import Act, Election, HeldBallot
 from formateur.record.model.commitments import commitment
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.report.parts.combination_table import CombinationRow
 from formateur.storage.files import load_period

@@ -11,7 +11,8 @@ import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.record.model.schema import FORMAT, PeriodFile
-from formateur.record.polity import Period, Situation
+from formateur.record.period import Period
+from formateur.record.situation import Situation
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_period
 from formateur.storage.formats.yaml_edit import append_events, to_flow_yaml, to_yaml_line

@@ -13,7 +13,7 @@ from formateur.analysis.coalition_table import CoalitionTable
 from formateur.analysis.counts.positions import Position
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Verdict
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 CANNOT, CAN, WILL, ON_PAPER = Verdict.CANNOT, Verdict.CAN, Verdict.WILL, Verdict.ON_PAPER
 

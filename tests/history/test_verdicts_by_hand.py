@@ -14,7 +14,7 @@ from formateur.analysis.counts.positions import Position
 from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.queries import analyses_by_leader
 from formateur.analysis.results import Analysis, Verdict
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.brief import describe_outcome
 from formateur.report.document.sections import SeatCount
 from formateur.storage.files import load_period

@@ -7,7 +7,7 @@ import pytest
 import formateur as fm
 from formateur.errors import FormateurError
 from formateur.polling.list_names import ListNames
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 @cache

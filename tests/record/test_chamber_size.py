@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 import formateur as fm
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 pytestmark = pytest.mark.past_record
 

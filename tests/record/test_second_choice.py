@@ -6,7 +6,7 @@ import pytest
 
 import formateur as fm
 from formateur.analysis.queries import next_election
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from helpers.small import formation_from_events, small_constitution
 
 TWO_BALLOTS = small_constitution(

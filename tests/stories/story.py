@@ -27,7 +27,7 @@ from formateur.editing.writing import FileDraft
 from formateur.formatting import format_date, join_list
 from formateur.record.catalog.library import user_record
 from formateur.record.model.commitments import KINDS as PLEDGES
-from formateur.record.polity import awaited_election
+from formateur.record.situation import awaited_election
 from formateur.report.document.sections import Table
 from formateur.report.wording.fact_evidence import event_evidence
 from formateur.syntax.step_slots import voting_steps_for_office

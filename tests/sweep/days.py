@@ -23,7 +23,7 @@ import formateur as fm
 from formateur.analysis.timeline import timeline_days
 from formateur.history.succession import eventful_days
 from formateur.record.catalog.library import RECORD_DATE
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.web.addresses import published_days
 from sweep.answers import COMPARED
 

@@ -6,7 +6,7 @@ from functools import cache
 import pytest
 
 import formateur as fm
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.syntax.grammar import TokenizedSentence
 from formateur.syntax.number_slots import match_date, match_number
 

@@ -24,8 +24,8 @@ from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue, models_jso
 from formateur.constitution.outline import Outline
 from formateur.constitution.procedure import ExamplesFile, Procedure
 from formateur.record.catalog.release import PACKAGED
+from formateur.record.events.bloc_changes import BLOC_VERBS
 from formateur.record.events.courts import VERBS
-from formateur.record.events.seats import BLOC_VERBS
 from formateur.record.model.commitment_terms import IdList
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.commitments import Custom

@@ -30,7 +30,7 @@ from formateur.forecasting.weights import Weights, weights_on
 from formateur.polling.electoral_law import known_parties
 from formateur.polling.poll_average import average_polls, last_election
 from formateur.record.model.polls import Poll, PollAverage, list_members
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
 SCORED_SHARE = 3  # per cent

@@ -20,7 +20,8 @@ from formateur.forecasting.precedents import (
 from formateur.forecasting.survival import SittingCabinet
 from formateur.history.succession import polities
 from formateur.history.waits import Wait, all_waits, resulting_cabinets
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
 DAYS_PER_FORMATION = 8

@@ -11,7 +11,7 @@ from backtest.metrics import brier
 from backtest.scoring import Row
 from formateur.forecasting.next_vote import SURPRISE, VOTE_BANDS, NextVote
 from formateur.record.events import HeldBallot, LostSitting
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.storage.files import load_formation
 
 DAYS_BEFORE = (1, 3, 7)

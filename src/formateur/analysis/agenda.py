@@ -26,7 +26,7 @@ from formateur.analysis.vote_arithmetic import turns_on_quorum
 from formateur.constitution.consequences import is_formality
 from formateur.record.derived.bargaining import running_round
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 class Phase(StrEnum):

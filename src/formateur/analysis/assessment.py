@@ -117,7 +117,7 @@ from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.fates import Fate, Gravity
-from formateur.record.polity import Situation, require_situation
+from formateur.record.situation import Situation, require_situation
 
 # Findings that need only the situation. A brief tells each, in this order, after its obstacle.
 CIRCUMSTANCE_FINDERS: tuple[Callable[[Situation], Finding | None], ...] = (

@@ -34,8 +34,8 @@ from formateur.record.derived.dissent import unbound_parties
 from formateur.record.derived.party_sizes import largest_parties, merge_blocs
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
 from formateur.record.replay.lapses import parties_behind
+from formateur.record.situation import Situation
 
 MAX_CAMPS = 2
 # Rows that are no challenger, or that no set of parties has declared to be its side.

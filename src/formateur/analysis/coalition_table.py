@@ -35,7 +35,7 @@ from formateur.record.derived.bargaining import Round, RoundStatus, running_roun
 from formateur.record.derived.completeness import has_uncounted_exit, is_count_current
 from formateur.record.derived.party_sizes import largest_parties, merge_blocs
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 # Options on which nobody is working: they exist, or have only been suggested.
 DORMANT = ("outgoing", "alliance", RoundStatus.PROPOSED, RoundStatus.PAUSED)

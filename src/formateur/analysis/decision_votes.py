@@ -21,7 +21,7 @@ from formateur.constitution.decisions import Decision, DecisionKind, Path
 from formateur.record.derived.completeness import has_uncounted_exit
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 @dataclass(frozen=True, eq=False)

@@ -27,7 +27,7 @@ from formateur.record.events import (
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Abstains, Backs, Votes
 from formateur.record.model.event import EventBody
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 @dataclass(frozen=True)

@@ -47,7 +47,7 @@ from formateur.analysis.goals.vote_menu import BallotKey, MenuVote
 from formateur.analysis.goals.winning_conditions import sufficient_threshold_sets
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.procedure import Procedure
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.inequality import inequality
 from formateur.voting.rules import Condition, MostVotes, Rule, VoteThreshold, thresholds_of

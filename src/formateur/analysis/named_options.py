@@ -46,7 +46,7 @@ from formateur.record.events import GovernmentChange
 from formateur.record.events.cabinet import Agreement
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.event import Entry, Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 ALLIANCE_SHARE = 1 / 4  # of the chamber: a smaller alliance is one partner among others
 OUTGOING_SHARE = 0.45  # with fewer seats, the outgoing coalition has been voted out

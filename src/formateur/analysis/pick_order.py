@@ -13,7 +13,7 @@ from formateur.analysis.goals.candidates import party_of
 from formateur.record.derived.deals import last_portfolios
 from formateur.record.model.commitments import Opposition
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 DIVISOR_STEPS = {"dhondt": 1, "sainte-lague": 2}
 

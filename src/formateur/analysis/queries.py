@@ -20,7 +20,7 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_costs import DEFAULT_COSTS, RouteCosts
 from formateur.constitution.decisions import DecisionKind
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.polity import Situation, require_situation
+from formateur.record.situation import Situation, require_situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 

@@ -23,7 +23,7 @@ from formateur.analysis.routing.routes import SHOWN, Route, RouteList, swaps_of
 from formateur.constitution.decisions import Prohibition
 from formateur.constitution.steps import End
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 __all__ = ["Analysis", "Exits", "Verdict"]
 

@@ -25,7 +25,7 @@ from formateur.analysis.whip import WhipCount
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import UNLISTED
 from formateur.record.model.fates import Fate
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action

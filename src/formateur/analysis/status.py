@@ -4,7 +4,7 @@ from enum import StrEnum
 
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 class Status(StrEnum):

@@ -8,7 +8,9 @@ from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
 from formateur.record.model.event import Entry
-from formateur.record.polity import Period, Polity, Situation, named_period, parse_day_argument
+from formateur.record.period import Period, parse_day_argument
+from formateur.record.polity import Polity, named_period
+from formateur.record.situation import Situation
 
 
 @dataclass(frozen=True)

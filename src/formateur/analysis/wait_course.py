@@ -19,7 +19,7 @@ from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
 from formateur.record.derived.bargaining import RoundStatus, open_rounds
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 @dataclass(frozen=True, slots=True)

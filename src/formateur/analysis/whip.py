@@ -42,7 +42,7 @@ from formateur.analysis.vote_arithmetic import (
 from formateur.record.derived.bargaining import Round, open_rounds
 from formateur.record.derived.dissent import dissenters
 from formateur.record.model.commitments import StaysAway
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.blocs import SeatClaim
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action

@@ -25,7 +25,7 @@ from formateur.cli.options import (
 from formateur.questions.arguments import current_day, reject_options
 
 if TYPE_CHECKING:
-    from formateur.record.polity import Situation
+    from formateur.record.situation import Situation
 
 
 def brief(

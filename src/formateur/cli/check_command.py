@@ -188,7 +188,7 @@ def _replay(
 ) -> None:
     """Print each recorded ballot with its computed outcome; exit with 1 if they disagree."""
     from formateur.record.catalog.library import library_formations
-    from formateur.record.polity import Period
+    from formateur.record.period import Period
     from formateur.report.listings.replay import ballots_report, library_report, replay_all
 
     # Workers load the library's formations themselves; any other is loaded here and sent to them.

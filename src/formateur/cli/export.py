@@ -18,7 +18,7 @@ from formateur.cli.signing import Sign, signing
 from formateur.questions.arguments import formation_ids, reject_options, today
 
 if TYPE_CHECKING:
-    from formateur.record.polity import Period
+    from formateur.record.period import Period
 
 TableName = Literal[
     "formations",

@@ -16,7 +16,8 @@ if TYPE_CHECKING:
     from datetime import date
 
     from formateur.parallel import JobRunner
-    from formateur.record.polity import Period, Situation
+    from formateur.record.period import Period
+    from formateur.record.situation import Situation
     from formateur.report.document.reports import Report
 
 MAX_WIDTH = 120  # columns; longer lines are hard to read

@@ -27,7 +27,7 @@ from formateur.importers.results.result_entry import (
 )
 from formateur.importers.results.result_table import ResultTable
 from formateur.questions.arguments import parse_date_option, reject_options, today
-from formateur.record.polity import Situation, awaited_election
+from formateur.record.situation import Situation, awaited_election
 from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import save_aliases
 

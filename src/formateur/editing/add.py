@@ -47,7 +47,7 @@ from formateur.record.descriptions import (
 )
 from formateur.record.events import CompleteRecord, HeldBallot
 from formateur.record.model.event import KINDS
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Lapse, decides_on
 from formateur.spelling import fold_text
 from formateur.storage.checks.validation import record_problems

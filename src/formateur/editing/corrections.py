@@ -29,7 +29,7 @@ from formateur.record.events import (
 )
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import Event, day_of_reference, entries_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.event_data import validate_event
 from formateur.storage.overlays.pairing import (
     MIN_DAYS_BETWEEN_ELECTIONS,

@@ -16,9 +16,9 @@ from formateur.record.descriptions import describe_commitment, describe_names
 from formateur.record.model.commitment_terms import Candidacy, Commitment
 from formateur.record.model.commitments import Backs, OnlyWith, StaysAway, Together
 from formateur.record.model.event import EventBody
-from formateur.record.polity import Situation
 from formateur.record.replay.contradictions import is_breach
 from formateur.record.replay.lapses import Coalition, ended_part, without_targets
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Cabinet
 
 

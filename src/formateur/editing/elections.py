@@ -18,7 +18,7 @@ from formateur.formatting import count, format_date, join_list, make_id
 from formateur.record.derived.election_counts import held_elections
 from formateur.record.events import BlocChange, Election, SeatsHeld
 from formateur.record.model.schema import Party, PolicyPosition, split_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER, house_ids
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX
 from formateur.spelling import fold_text

@@ -5,7 +5,7 @@ from typing import Any
 
 from formateur.errors import SentenceError
 from formateur.record.model.event import ENDINGS, KINDS, Event
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.event_data import COMMITMENT_EVENTS, Data, add_event_defaults
 from formateur.syntax.parser import ASSUMPTION
 

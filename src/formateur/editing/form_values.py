@@ -14,7 +14,7 @@ from formateur.errors import FormateurError
 from formateur.record import events
 from formateur.record.derived.election_counts import count_of, is_newer_count
 from formateur.record.model.event import EventBody
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.syntax.parser import build_event, drop_none
 
 Data = dict[str, Any]

@@ -14,7 +14,7 @@ from formateur.record.derived.election_counts import FIGURES, count_of, is_newer
 from formateur.record.events import Election, SeatsHeld
 from formateur.record.events.seats import MAX_COUNTING_DAYS
 from formateur.record.model.event import Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.overlays.pairing import MIN_DAYS_BETWEEN_ELECTIONS
 from formateur.syntax.parser import ParsedSentence
 

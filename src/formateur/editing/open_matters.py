@@ -17,7 +17,7 @@ from formateur.errors import FormateurError
 from formateur.formatting import capitalize, format_date
 from formateur.record.events import GovernmentChange, HeldBallot, Scheduled, SeatsHeld
 from formateur.record.events.governments import CompleteRecord, MatterKind
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Sitting
 
 

@@ -22,7 +22,7 @@ from formateur.errors import FormateurError, suggest
 from formateur.formatting import join_list
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.party_names import is_abbreviation
 from formateur.spelling import fold_text, plain_words
 from formateur.storage.party_aliases import NEW_PARTY, find_alias, read_aliases

@@ -29,7 +29,7 @@ from formateur.formatting import capitalize, format_date
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Commit, LegalChallenge
 from formateur.record.model.event import entries_by_name
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.spelling import fold_text
 from formateur.storage.checks.name_checks import valid_ids
 from formateur.voting.references import ReferenceKind as Kind

@@ -16,7 +16,7 @@ from formateur.editing.corrections import Original
 from formateur.editing.typed_events import FreeSentence, TypedEvent
 from formateur.editing.writing import Addition, FileDraft
 from formateur.record.model.schema import Party, Person
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.person_names import find_person
 from formateur.spelling import fold_text
 from formateur.storage.overlays.identities import respelt

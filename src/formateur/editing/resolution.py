@@ -9,7 +9,7 @@ from formateur.constitution.steps import Step, motion_key
 from formateur.editing.elections import doubt_person, new_id
 from formateur.errors import ModelError, UnknownNameError
 from formateur.record.model.schema import Person
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.person_names import find_namesake, find_person, is_same_person
 from formateur.syntax.cabinet_patterns import vote_without_rule
 from formateur.syntax.commitment_patterns import infer_office

@@ -17,7 +17,7 @@ from formateur.record.catalog.countries import find_place, nearest_country
 from formateur.record.catalog.library import EXAMPLES, library_constitutions
 from formateur.record.catalog.release import PACKAGED
 from formateur.record.model.schema import FORMAT
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.spelling import fold_text
 from formateur.storage.checks.header_checks import NOTES_SOURCE
 from formateur.storage.files import load_constitution

@@ -30,7 +30,7 @@ from formateur.editing.resolution import NameResolver, call_event, in_round, onl
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.record.events.governments import MatterKind, TalksAction, TalksStage
 from formateur.record.model.dispute_terms import Matter
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.event_data import checked_event_data
 from formateur.syntax.bloc_patterns import interpret_bloc_move, interpret_new_bloc
 from formateur.syntax.cabinet_patterns import (

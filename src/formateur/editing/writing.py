@@ -46,7 +46,9 @@ from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.ranges import ONE_DAY
 from formateur.record.model.schema import FORMAT
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
 from formateur.storage.files import load_period, load_polity, read_document

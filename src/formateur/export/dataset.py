@@ -21,8 +21,10 @@ from formateur.record.descriptions import describe_authors, describe_event, desc
 from formateur.record.events import BlocChange, DeadlineSet
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry
-from formateur.record.polity import Period, Polity, Situation, named_period
+from formateur.record.period import Period
+from formateur.record.polity import Polity, named_period
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.report.document.codebook import columns_of, load_codebook
 from formateur.report.document.evidence import Evidence, is_any_unchecked
 from formateur.report.document.markdown import escape_markdown

@@ -20,7 +20,7 @@ from formateur.forecasting.record_features import Statements
 from formateur.forecasting.simulation import ElectionForecast
 from formateur.forecasting.talk_stages import follow_talks
 from formateur.forecasting.weights import Weights
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 MAX_CELLS = 2_000_000  # outcomes times draws that are held at once
 # Between elections one crisis in ten is taken to upset the usual order, which then counts for less.

@@ -22,7 +22,7 @@ from numpy.typing import NDArray
 
 from formateur.forecasting.opportunity import CENTER, Bools, Opportunity
 from formateur.forecasting.precedents import HALF, USUAL_HABITS, Floats
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import decides_on
 
 Feature = tuple[str, NDArray[Any]]

@@ -21,7 +21,7 @@ from formateur.constitution.decisions import DecisionKind
 from formateur.forecasting.cabinets import CabinetForecast
 from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.record_features import Statements
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 MAX_CABINETS = 5
 LEAST_CHANCE = 0.05  # that earns a row

@@ -21,7 +21,7 @@ from formateur.constitution.consequences import is_formality
 from formateur.forecasting.cabinets import CabinetForecast
 from formateur.forecasting.precedents import Floats
 from formateur.forecasting.record_features import formateur
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.tally import Action
 
 HORIZON = timedelta(days=7)  # the longest time before a vote at which this was scored

@@ -24,7 +24,8 @@ from formateur.record.derived.party_sizes import (
     joint_groups,
 )
 from formateur.record.model.polls import list_members
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
 Bools = NDArray[np.bool_]

@@ -15,7 +15,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from formateur.history.succession import cabinets, elections_of
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 
 Floats = NDArray[np.floating]
 HALF = 0.5 + 1e-6  # of the seats; exactly half is no majority, however it is rounded

@@ -64,7 +64,7 @@ from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Votes
 from formateur.record.model.event import Entry
 from formateur.record.model.polls import Poll, PollAverage, list_members
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Sitting, steps_deciding_on
 
 IMMINENT_DAYS = 90  # so shortly before an election, it decides who governs next

@@ -28,7 +28,7 @@ from formateur.record.derived.bargaining import (
     failed_candidates,
     rounds_of_talks,
 )
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 MONTH = timedelta(days=30)
 # Of ParlGov's waits since 2000, all that lasted so long are followed day by day, but few others.

@@ -35,7 +35,7 @@ from formateur.record.derived.bargaining import (
 from formateur.record.model import commitment_terms as terms
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Firmness
 from formateur.record.model.event import Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 

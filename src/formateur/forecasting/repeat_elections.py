@@ -6,7 +6,7 @@ from typing import Literal
 from formateur.analysis.goals.pending_votes import dissolution_ahead
 from formateur.history.waits import Wait, library_waits
 from formateur.polling.electoral_law import reference_polity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,7 +17,7 @@ from formateur.forecasting.precedents import (
     USUAL_TERM_YEARS,
     years_between,
 )
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 QUARTER = 0.25  # years
 LAST_STRETCH_YEARS = 1.5  # so near the end of its term, a cabinet is not asked to last a year

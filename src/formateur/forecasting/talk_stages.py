@@ -26,7 +26,7 @@ from formateur.record.derived.bargaining import (
     running_round,
 )
 from formateur.record.derived.party_sizes import electoral_alliances
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 STAGES: dict[str, str] = {
     RoundStatus.AGREED: "deal",

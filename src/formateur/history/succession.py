@@ -27,8 +27,9 @@ from formateur.record.events import (
 )
 from formateur.record.model.event import Entry
 from formateur.record.model.schema import INTERIM_STATUSES, Party, Person, split_of
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.storage.files import load_constitution
 from formateur.storage.overlays.log import OverlayReader
 from formateur.storage.polities import base_polity, library_polity

@@ -35,7 +35,9 @@ from formateur.record.catalog.cache import cached_by_digest, shipped_digest
 from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.catalog.release import PACKAGED, UNREADABLE
 from formateur.record.events import ChamberDissolution, Election
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
 WAITS_FILE = PACKAGED / "waits.json"

@@ -11,7 +11,7 @@ from formateur.editing.writing import Data
 from formateur.errors import RecordError, suggest
 from formateur.formatting import join_list
 from formateur.record.model.schema import Party, Person
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.person_names import find_person, is_same_person
 from formateur.storage.party_aliases import NEW_PARTY
 

@@ -49,7 +49,7 @@ from formateur.record.events.governments import DueDate, Scheduled
 from formateur.record.events.seats import MAX_COUNTING_DAYS
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation, awaited_election
+from formateur.record.situation import Situation, awaited_election
 from formateur.record.state.chambers import describe_ungrouped_seats, house_ids
 from formateur.record.state.person_names import find_person
 from formateur.record.state.situation_parts import AwaitedElection

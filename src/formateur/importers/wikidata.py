@@ -19,7 +19,8 @@ from formateur.importers.updates import compare_rows
 from formateur.importers.wikidata_query import QueryService, Statement
 from formateur.record.catalog.countries import countries, country, name_polities
 from formateur.record.model.event import Subject
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.record.state.person_names import is_same_person
 from formateur.storage.confirmations import HeadCheck, read_checks, save_checks
 from formateur.storage.files import load_or_library

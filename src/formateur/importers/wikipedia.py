@@ -23,7 +23,7 @@ from formateur.importers.parsing import Limits, ParseError
 from formateur.importers.wikitext import ElectionArticle, ResultsTable, SeatContest
 from formateur.record.catalog.countries import code_of, country
 from formateur.record.derived.party_sizes import is_chamber_pending
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER, house_ids
 
 EXAMPLE = f"{SITE}/wiki/2025_German_federal_election"

@@ -27,7 +27,7 @@ from formateur.questions.arguments import LibraryName, situation_of, today
 from formateur.questions.day_questions import mark_if_assumed
 from formateur.record.catalog.library import library_polities, polity_id_of
 from formateur.record.model.commitments import NewTerms
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Quotations, Table, cite

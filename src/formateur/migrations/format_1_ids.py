@@ -15,7 +15,8 @@ from formateur.migrations.text_edits import EditedText
 from formateur.record.events import GovernmentChange
 from formateur.record.model.schema import OverlayFile
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.storage.formats.versions import sentence_keys
 from formateur.storage.overlays.identities import ANYBODY, PARTIES, PEOPLE
 from formateur.voting.references import Reference, ReferenceKind, find_references

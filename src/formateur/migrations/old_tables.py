@@ -17,7 +17,7 @@ from formateur.importers.updates import RowComparison
 from formateur.migrations.format_1_parties import todays_party
 from formateur.migrations.old_folder import TableRow
 from formateur.record.model.event import Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.formats.cell_values import find_date_order, parse_count, parse_last_day
 from formateur.storage.polities import base_polity
 

@@ -33,8 +33,10 @@ from formateur.record.catalog.library import (
 from formateur.record.model.event import Entry, Event, Rank
 from formateur.record.model.schema import Person
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import add_event_defaults, validate_event
 from formateur.storage.files import load_unchecked

@@ -23,7 +23,7 @@ from formateur.news.facts import CELLS, ballot_facts, deadline_arguments
 from formateur.news.text import ParsedText
 from formateur.record.descriptions import confidence_mark, describe_conditions
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.report.document.messages import Name, format_day, join, phrase, say
 from formateur.report.document.sections import Sentence, Tag

@@ -22,7 +22,7 @@ from formateur.news.text import ArticleSentence, parse_text
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Call, HeldBallot, LostSitting
 from formateur.record.model.schema import split_of
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.voting.references import find_references
 
 Certainty = Literal["certain", "likely", "unsure"]

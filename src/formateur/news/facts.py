@@ -14,7 +14,7 @@ from formateur.news.quantities import Unit
 from formateur.record.descriptions import describe_event
 from formateur.record.events import ChamberDissolution, Commit, Contact
 from formateur.record.model.schema import split_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import build_composition
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, format_day, join, phrase

@@ -25,7 +25,7 @@ from formateur.news.facts import (
 from formateur.news.language import normalize
 from formateur.news.quantities import YEAR, Quantity, Unit
 from formateur.news.text import ArticleSentence, ParsedText
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, phrase
 
 SMALL_COUNT = 12  # a count up to this is on record for something in most formations

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cache, lru_cache
 from typing import Any, Literal, NamedTuple
 
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.record.state.person_names import is_same_person
 from formateur.spelling import fold_text
 from formateur.storage.lookup import formation_headers

@@ -20,7 +20,8 @@ from formateur.news.language import detect_language
 from formateur.news.subject import ArticleSubject, find_subject
 from formateur.news.text import ParsedText, parse_text
 from formateur.record.catalog.countries import country_in_sentence, country_of
-from formateur.record.polity import Period, Situation
+from formateur.record.period import Period
+from formateur.record.situation import Situation
 from formateur.report.answers.brief import brief
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import format_day, phrase, say, say_note, table_evidence

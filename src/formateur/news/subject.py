@@ -17,7 +17,7 @@ from formateur.news.dating import Certainty, DayScorer, find_dateline, find_year
 from formateur.news.names import Mention, index_library, index_period
 from formateur.news.topic import POLITICS, find_country, is_politics, is_sport
 from formateur.record.catalog.countries import countries, country_of, sovereign_of
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.storage.files import load_period, load_polity
 from formateur.storage.lookup import formation_headers
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from formateur.news.names import Mention, index_period
 from formateur.news.quantities import Quantity, Unit, find_quantities
-from formateur.record.polity import Period
+from formateur.record.period import Period
 
 SENTENCE_END = re.compile(r"[.!?؟।][\"”»]?\s+|[。！？]\s*|\n+")
 ABBREVIATION = re.compile(r"\b(?:[A-Z]|Gen|Mrs?|Ms|Dr|St|No|Prof|Sen|Lt|Col)$")

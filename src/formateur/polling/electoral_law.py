@@ -6,7 +6,8 @@ from formateur.record.catalog.countries import code_of, country
 from formateur.record.catalog.library import is_library_polity
 from formateur.record.model.electoral_systems import ElectoralSystem
 from formateur.record.model.schema import Party
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
 

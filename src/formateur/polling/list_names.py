@@ -14,7 +14,7 @@ from formateur.record.catalog.countries import sovereign_of
 from formateur.record.model.electoral_systems import ElectoralSystem
 from formateur.record.model.polls import ElectoralList, list_members
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.party_names import PartyNames, recorded_names
 from formateur.spelling import fold_text, name_words
 from formateur.storage.party_aliases import NEW_PARTY, find_alias

@@ -12,7 +12,7 @@ from formateur.polling.poll_vocabulary import ColumnRole, PollFigure, match_role
 from formateur.polling.vote_shares import PrintedPoll
 from formateur.record.model.polls import MIN_TOTAL
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.spelling import normalize_name
 from formateur.storage.party_aliases import read_aliases
 from formateur.syntax.normalization import strip_question

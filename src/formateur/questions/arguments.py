@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Any
 from formateur.errors import FormateurError
 
 if TYPE_CHECKING:
-    from formateur.record.polity import Period, Situation
+    from formateur.record.period import Period
+    from formateur.record.situation import Situation
 
 DateArgument = dt.date | str | None
 Texts = str | Iterable[str] | None
@@ -165,7 +166,7 @@ def situation_of(
     subject: Any, date: DateArgument, overlays: OverlayPaths, *, defaults_to_today: bool = False
 ) -> Situation:
     """Return the situation of a place on a date, by default its last; a `Situation` as it is."""
-    from formateur.record.polity import require_situation
+    from formateur.record.situation import require_situation
 
     if isinstance(subject, str | Path):
         period, day = locate(str(subject) if isinstance(subject, Path) else subject, date, overlays)

@@ -19,7 +19,7 @@ from formateur.questions.arguments import (
     situation_of,
 )
 from formateur.questions.day_questions import mark_if_assumed, scenario_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume_at_ballot
 from formateur.report.answers.decision_brief import explain_no_count, parse_decision_kind
 from formateur.report.answers.scenario_marks import mark_own_rows

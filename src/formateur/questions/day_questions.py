@@ -15,7 +15,7 @@ from formateur.questions.arguments import (
     situation_of,
 )
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.reports import Report
 from formateur.report.listings.newer_reports import with_newer_reports
 lazy from formateur.report.answers.forecast import Forecast

@@ -21,7 +21,7 @@ from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact,
 from formateur.record.model.commitments import POLITY, Backs
 from formateur.record.model.event import Entry, entries_by_name
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote
 
 MAX_EVENTS_LISTED = 10

@@ -10,7 +10,7 @@ from formateur.analysis.goals.pending_votes import votes_to_government
 from formateur.analysis.goals.required_votes import required_vote
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.reform.reformed_days import (
     DEADLOCKED,
     DISSOLVED,

@@ -14,7 +14,7 @@ from formateur.constitution.steps import Motion, Step
 from formateur.formatting import join_list
 from formateur.parallel import JobRunner
 from formateur.record.descriptions import describe_commitment
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.reform.reformed_rules import Reform, ballot_ids
 from formateur.storage.files import load_formation

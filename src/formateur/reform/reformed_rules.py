@@ -15,7 +15,7 @@ from formateur.constitution.state import Track
 from formateur.constitution.step_text import is_deputy_step
 from formateur.constitution.steps import Motion, Step
 from formateur.errors import FormateurError, SentenceError
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.files import load_period
 from formateur.storage.lookup import find_polity
 from formateur.syntax.parser import ASSUMPTION, parse_sentence

@@ -15,7 +15,7 @@ from formateur.record.descriptions import (
     describe_event,
 )
 from formateur.record.model.polls import list_members
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.scenarios.scenario import Scenario, apply_events
 from formateur.syntax.grammar import Data

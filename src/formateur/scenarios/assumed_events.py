@@ -10,7 +10,7 @@ from formateur.record.descriptions import (
     describe_skipped,
     describe_staying,
 )
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.scenarios.assumed_pledges import defied_commitments, make_way_for
 from formateur.scenarios.scenario import WHAT_IF, Scenario, add_broken, advance_to, apply_events
 from formateur.storage.checks.validation import record_problems

@@ -6,8 +6,8 @@ from formateur.record.derived.dissent import unbound_parties
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.commitments import Together
 from formateur.record.model.schema import Membership
-from formateur.record.polity import Situation
 from formateur.record.replay.contradictions import covers, is_breach
+from formateur.record.situation import Situation
 from formateur.syntax.grammar import Data
 from formateur.syntax.parser import (
     ParsedSentence,

@@ -12,7 +12,8 @@ from formateur.record.descriptions import (
 )
 from formateur.record.events import Ruling
 from formateur.record.model.event import Entry
-from formateur.record.polity import Period, Situation
+from formateur.record.period import Period
+from formateur.record.situation import Situation
 from formateur.scenarios.scenario import WHAT_IF, Scenario, add_broken, apply_events
 from formateur.syntax.grammar import Data
 

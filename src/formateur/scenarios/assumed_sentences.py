@@ -14,7 +14,7 @@ from formateur.polling.typed_poll import is_typed_poll
 from formateur.record.events import Commit
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.scenarios.assumed_elections import assume_election, assume_poll
 from formateur.scenarios.assumed_events import assume_events
 from formateur.scenarios.assumed_rules import assume_amended, assume_removed

@@ -40,7 +40,8 @@ from formateur.record.descriptions import (
 )
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation, parse_day_argument
+from formateur.record.period import parse_day_argument
+from formateur.record.situation import Situation
 from formateur.scenarios.assumed_elections import assume_figures
 from formateur.scenarios.assumed_events import assume_events
 from formateur.scenarios.assumed_rules import assume_removed

@@ -23,7 +23,7 @@ from formateur.formatting import format_date, sentence
 from formateur.record.descriptions import describe_commitment, describe_event, describe_office
 from formateur.record.events import Ruling
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.scenarios.suggestions import NameInText, find_mentions
 from formateur.syntax.rule_patterns import describe_revocable_rules
 from formateur.syntax.vocabulary import FILLERS, LINKING_WORDS, stem, tokenize, word_set

@@ -6,7 +6,7 @@ from datetime import date
 
 from formateur.record.model.event import Entry, sort_entries
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.storage.event_data import add_event_defaults
 from formateur.syntax.grammar import Data

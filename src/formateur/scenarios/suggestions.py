@@ -19,7 +19,7 @@ from formateur.formatting import capitalize, join_list
 from formateur.record.derived.bargaining import current_talks
 from formateur.record.descriptions import conjugate, describe_commitment
 from formateur.record.events import Commit
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.spelling import fold_word, name_words
 from formateur.syntax.alliances import initials
 from formateur.syntax.grammar import TokenizedSentence

@@ -15,7 +15,8 @@ from formateur.record.model.polity_files import PolityFile
 from formateur.record.model.ranges import DayRange
 from formateur.record.model.schema import PeriodFile
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Formation, Period, Polity
+from formateur.record.period import Formation, Period
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import replay_period
 from formateur.storage.formats.versions import check_format
 from formateur.voting.scalars import FrozenModel

@@ -14,7 +14,7 @@ from formateur.record.descriptions import list_events_to_name
 from formateur.record.events import Change
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import Event, find_named
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.formats.schema_errors import schema_violations
 from formateur.voting.references import ReferenceKind, find_references
 

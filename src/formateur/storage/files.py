@@ -36,7 +36,8 @@ from formateur.record.catalog.library import (
 from formateur.record.model.ranges import DayRange
 from formateur.record.model.schema import PeriodFile
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Formation, Period, Polity
+from formateur.record.period import Formation, Period
+from formateur.record.polity import Polity
 from formateur.storage.documents import (
     build_formation,
     validate_file,

@@ -26,7 +26,8 @@ from formateur.record.events.parties import PartySwitch
 from formateur.record.events.seats import SeatList
 from formateur.record.model.event import Entry
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import PARTIES
 from formateur.record.state.chambers import UPPER
 from formateur.storage.checks.header_checks import RESERVED_IDS

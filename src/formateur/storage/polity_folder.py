@@ -42,7 +42,8 @@ from formateur.record.model.polity_files import HistoryFile, PolityFile
 from formateur.record.model.ranges import ONE_DAY, DayRange, cut_into_ranges
 from formateur.record.model.schema import Party, PeriodFile, split_of
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import replay_period
 from formateur.record.state.chambers import UPPER, chamber_sizes, describe_ungrouped_seats
 from formateur.storage.documents import (

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from formateur.record.events import Talks
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.party_names import printed_names, recorded_names
 from formateur.spelling import name_words
 

@@ -11,7 +11,7 @@ from formateur.formatting import join_list, make_id
 from formateur.record.descriptions import describe_names
 from formateur.record.model.commitments import Backs, StaysAway
 from formateur.record.model.schema import Membership
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.spelling import name_words
 from formateur.syntax.grammar import (
     Data,

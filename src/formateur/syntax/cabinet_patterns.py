@@ -7,7 +7,7 @@ from formateur.record.descriptions import conjugate, describe_office
 from formateur.record.events import CabinetChange, Call
 from formateur.record.model.commitments import Backs
 from formateur.record.model.event import Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.spelling import name_words
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment

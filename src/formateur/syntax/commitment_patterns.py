@@ -17,7 +17,7 @@ from formateur.record.descriptions import describe_commitment, describe_names
 from formateur.record.events import Lift
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
 from formateur.record.model.commitments import KINDS, Votes
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.syntax.alliances import groups_of_independents
 from formateur.syntax.grammar import (
     SENTENCE_PATTERNS,

@@ -10,7 +10,7 @@ from formateur.record.derived.bargaining import furthest_rounds
 from formateur.record.descriptions import conjugate
 from formateur.record.events import Contact
 from formateur.record.events.disputes import stance_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.person_names import is_same_person
 from formateur.syntax.grammar import (
     SENTENCE_PATTERNS,

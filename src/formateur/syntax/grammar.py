@@ -22,7 +22,7 @@ from functools import cached_property, lru_cache
 from typing import Any, NamedTuple
 
 from formateur.record.model.schema import Person
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.syntax.vocabulary import FILLERS, SYNONYMS, Token, tokenize
 
 Data = dict[str, Any]

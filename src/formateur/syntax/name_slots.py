@@ -32,7 +32,7 @@ from formateur.formatting import make_id
 from formateur.record.catalog.countries import code_of, place_of_demonym
 from formateur.record.descriptions import describe_office
 from formateur.record.model.schema import Person
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.party_names import NameIndex, match_transliteration
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX, find_person
 from formateur.spelling import LATIN_ARTICLES, name_words

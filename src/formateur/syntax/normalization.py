@@ -10,7 +10,7 @@ from datetime import date
 
 from formateur.dates import DateMention, find_dates, find_impossible_date
 from formateur.errors import SentenceError
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.spelling import fold_text, name_words
 from formateur.syntax.grammar import SENTENCE_PATTERNS
 from formateur.syntax.name_slots import is_country_word

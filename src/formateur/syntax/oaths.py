@@ -9,7 +9,7 @@ from itertools import pairwise
 
 from formateur.record.model.fates import Fate, Gravity
 from formateur.record.model.ranges import ONE_DAY
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Cabinet
 from formateur.syntax.grammar import Data
 from formateur.syntax.parser import ParsedSentence, add_people, drop_none

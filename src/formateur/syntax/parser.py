@@ -44,7 +44,7 @@ from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import commitment
 from formateur.record.model.event import Event
 from formateur.record.model.schema import Party, Person
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, SentencePattern, TokenizedSentence
 from formateur.syntax.name_slots import name_with_party
 from formateur.syntax.normalization import (

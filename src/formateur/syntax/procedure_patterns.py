@@ -11,7 +11,7 @@ from formateur.errors import ModelError, SentenceError
 from formateur.formatting import format_date
 from formateur.record.descriptions import describe_office
 from formateur.record.events import Act
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import steps_deciding_on
 from formateur.record.state.tenure import Tenure
 from formateur.syntax.commitment_patterns import infer_office

@@ -12,7 +12,7 @@ from formateur.record.descriptions import (
     fill_template,
 )
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.syntax.vocabulary import FILLERS, tokenize
 

@@ -14,7 +14,7 @@ from formateur.constitution.steps import Ballot
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.descriptions import describe_office, fill_template
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.spelling import name_words
 from formateur.syntax.grammar import (
     Data,

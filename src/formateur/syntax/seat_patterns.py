@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from formateur.errors import ModelError
 from formateur.formatting import join_list, make_id
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.spelling import name_words
 from formateur.syntax.grammar import (

@@ -19,7 +19,7 @@ from formateur.formatting import format_date, join_list
 from formateur.record.derived.first_vote import awaited_first_vote
 from formateur.record.descriptions import describe_last_step
 from formateur.record.events.votes import pending_motions
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.spelling import name_words
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.name_slots import is_name_part, skip_country

@@ -9,7 +9,7 @@ from collections import Counter
 from datetime import date
 
 from formateur.dates import find_dates
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.syntax.grammar import TokenizedSentence
 from formateur.syntax.number_slots import is_number_word
 

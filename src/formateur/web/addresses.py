@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from formateur.errors import FormateurError
 from formateur.record.catalog.library import is_library_polity, library_formations
 from formateur.record.events import HeldBallot, LostSitting
-from formateur.record.polity import Period
+from formateur.record.period import Period
 
 DAY_PAGE = re.compile(r"(.+)-(\d{4}-\d\d-\d\d)")
 POLL_SUFFIX = "-poll"

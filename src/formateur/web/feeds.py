@@ -12,7 +12,7 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 from feedgenerator import Atom1Feed
 from icalendar import Calendar, Event, Timezone, TimezoneStandard
 
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, is_marked, join, phrase
 from formateur.report.document.sections import Sentence
 from formateur.report.parts.upcoming import UpcomingDate

@@ -12,7 +12,9 @@ from formateur.formatting import capitalize
 from formateur.history.succession import cabinets, person_of
 from formateur.record.derived.patron_acts import patron_acts
 from formateur.record.events import Act, Incident, PutForward
-from formateur.record.polity import Formation, Polity, Situation
+from formateur.record.period import Formation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.wording.naming import Names
 from formateur.storage.lookup import headers_of_polity
 from formateur.storage.polity_cache import cached_for_polity

@@ -15,7 +15,9 @@ from formateur.forecasting.prediction import Prediction
 from formateur.polling.poll_average import average_on
 from formateur.record.catalog.library import library_constitutions
 from formateur.record.derived.election_counts import is_result
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.answers.forecast import forecast
 from formateur.report.document.sections import Table
 from formateur.report.polity.procedure_tables import step_table, threshold_table

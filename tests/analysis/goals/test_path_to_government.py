@@ -9,7 +9,7 @@ from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.goals.pending_votes import steps_ahead
 from formateur.analysis.results import Analysis, Verdict
 from formateur.constitution.constitution import Constitution
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from helpers.small import situation_on, small_constitution
 
 PEOPLE = {

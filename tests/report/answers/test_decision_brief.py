@@ -10,7 +10,7 @@ from formateur.cli import run
 from formateur.constitution.decisions import DECISION_KINDS
 from formateur.errors import FormateurError, SentenceError
 from formateur.record.catalog.countries import known_names
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.coalition_report import routes_report
 from formateur.report.answers.decision_brief import decision_brief, decision_why
 from formateur.report.answers.scenario_report import what_if

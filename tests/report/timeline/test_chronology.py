@@ -14,7 +14,8 @@ import formateur as fm
 from formateur.cli import run
 from formateur.errors import FormateurError
 from formateur.record.catalog.library import LIBRARY, RECORD_DATE
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Chronology, DatedLine
 from formateur.report.events.items import Weight

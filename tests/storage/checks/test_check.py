@@ -8,7 +8,7 @@ import pytest
 from formateur.constitution.constitution import Constitution
 from formateur.errors import Problem, RecordError
 from formateur.record.model.schema import PeriodFile
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.documents import build_formation
 from formateur.storage.file_checks import check_file

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 import formateur as fm
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.report.document.sections import Chronology, SeatRow, walk
 from sweep.answers import Answers
 from sweep.invariants.registry import invariant

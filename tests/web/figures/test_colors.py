@@ -8,7 +8,7 @@ import pytest
 from coloraide import Color
 
 from formateur.record.catalog.library import library_polities
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.parts.counts import chamber_count
 from formateur.storage.files import load, load_period
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors

@@ -8,7 +8,7 @@ from typer.testing import CliRunner
 
 import formateur as fm
 from formateur.cli.commands import app
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.web.views.polity_page import PolityPage
 
 pytestmark = pytest.mark.past_record

@@ -31,7 +31,8 @@ from formateur.editing.typed_events import ElectionResult, TypedEvent
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.record.model.event import Entry, Event, EventBody
-from formateur.record.polity import Period, Situation
+from formateur.record.period import Period
+from formateur.record.situation import Situation
 from formateur.syntax.parser import build_event
 from formateur.web.render import templates
 from formateur.web.server.forms.controls import PREFIX, all_controls

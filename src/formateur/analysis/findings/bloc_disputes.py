@@ -7,7 +7,7 @@ from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.whip import ClaimedCount
 from formateur.record.derived.dissent import find_dissent
 from formateur.record.derived.party_sizes import sort_by_size
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 class DisputedSeats(Finding):

@@ -62,7 +62,7 @@ from formateur.record.derived.completeness import has_uncounted_exit
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitments import NeverWith, NotRelyingOn
 from formateur.record.model.event import Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.tally import Action
 
 FEW_DEFECTORS = 0.15  # of the chamber: a revolt of more is not worth a thought

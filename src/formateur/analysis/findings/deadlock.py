@@ -28,8 +28,8 @@ from formateur.record.derived.bargaining import ends_proposal, is_dispute_curren
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.event import Entry, EventBody
 from formateur.record.model.fates import Fate
-from formateur.record.polity import Situation
 from formateur.record.replay.contradictions import QUALIFIERS
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import DisputeSpan, RecordedBallot
 from formateur.record.state.tenure import Tenure
 

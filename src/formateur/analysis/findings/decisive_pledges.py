@@ -20,7 +20,7 @@ from formateur.analysis.vote_arithmetic import analysis_for
 from formateur.record.events import Change, Commit, Lift
 from formateur.record.model.commitments import Abstains, Tolerates
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 def find_decisive_pledges(vote: KeyVote, told: Collection[Entry] = ()) -> list[Entry]:

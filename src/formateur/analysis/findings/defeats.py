@@ -31,7 +31,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record.events import Act
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 
 

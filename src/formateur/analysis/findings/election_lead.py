@@ -22,7 +22,7 @@ from formateur.record.derived.party_sizes import (
 from formateur.record.events.seats import SeatList
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.schema import Party, split_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 FRESH_DAYS = 14  # for which the result of an election is the news
 

@@ -13,7 +13,7 @@ from formateur.record.derived.deals import ministry_custom
 from formateur.record.derived.party_sizes import largest_parties, sort_by_size
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 class LargestBloc(Finding):

@@ -8,7 +8,7 @@ from typing import Any, ClassVar, dataclass_transform
 from formateur.analysis.counts.positions import MemberPosition, grounds_of
 from formateur.record.derived.completeness import COUNT, LastSeen, last_seen
 from formateur.record.model.event import Entry, Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 
 RECENT_DAYS = 7  # for which an event is news

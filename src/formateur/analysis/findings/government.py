@@ -44,7 +44,7 @@ from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import GovernmentChange
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import Fate, Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Setback
 from formateur.voting.tally import Action
 

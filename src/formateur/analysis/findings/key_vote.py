@@ -33,7 +33,7 @@ from formateur.analysis.stability import leading_parties
 from formateur.analysis.vote_arithmetic import RuleKind, candidate_at_vote, rule_kind
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.consequences import VotePurpose, purpose_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.voting.tally import Action
 

@@ -12,7 +12,7 @@ from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events.votes import pending_motions
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 class LastingFact(Finding):

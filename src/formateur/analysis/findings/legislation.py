@@ -31,7 +31,7 @@ from formateur.analysis.goals.question import majority_question
 from formateur.analysis.results import refusals_to_rely
 from formateur.analysis.stability import Stability, leading_parties
 from formateur.record.derived.bargaining import recent_leavers
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
 

@@ -41,7 +41,7 @@ from formateur.record.derived.party_sizes import (
     sort_by_size,
 )
 from formateur.record.model.commitment_terms import Commitment, Firmness
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 
 EXCLUSIONS = frozenset({"never_with", "not_relying_on"})  # kinds of commitment

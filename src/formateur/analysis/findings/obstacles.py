@@ -29,7 +29,7 @@ from formateur.analysis.findings.key_vote import WILLING, KeyVote, last_stated
 from formateur.analysis.vote_arithmetic import threshold_group
 from formateur.record.derived.bargaining import RoundStatus
 from formateur.record.derived.party_sizes import merge_blocs
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 

@@ -10,7 +10,7 @@ from formateur.analysis.counts.positions import MemberPosition
 from formateur.analysis.goals.candidates import is_for_own_candidate
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 class Weakness(StrEnum):

@@ -6,7 +6,7 @@ from formateur.analysis.findings.finding import Finding
 from formateur.analysis.routing.patrons import known_pressure
 from formateur.record.model.event import earliest_source_date
 from formateur.record.model.schema import Leverage
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 class PatronAim(Finding):

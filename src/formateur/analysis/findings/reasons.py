@@ -74,7 +74,7 @@ from formateur.analysis.findings.waiting import (
 )
 from formateur.analysis.goals.candidates import mandate_holders
 from formateur.record.model.event import is_earlier
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 # Causes that only say what the record or the count lacks.
 ABSENCES = (NotOnRecord, NothingToCount, OpenRace)

@@ -5,7 +5,7 @@ from formateur.analysis.goals.pending_votes import called_vote, next_vote
 from formateur.constitution.consequences import dissolution_at, is_formality
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import WITHOUT_LIMIT, Ballot
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.evaluation import quotas_of
 
 FEW_TRIES = 3

@@ -35,7 +35,7 @@ from formateur.constitution.steps import (
 )
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import INVESTITURE_DAYS, Fate, Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 OVERDUE_DAYS = 60  # after which a deadline that was missed without penalty is no news
 CONVENING_DAYS = 60  # after an election; a first sitting that is not on record is then past

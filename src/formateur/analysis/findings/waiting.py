@@ -21,7 +21,7 @@ from formateur.constitution.consequences import is_formality
 from formateur.record import events
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import Fate
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 
 

@@ -23,7 +23,7 @@ from formateur.record.derived.party_sizes import sort_by_size
 from formateur.record.events import Act
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
 from formateur.record.model.event import is_earlier
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 @dataclass(frozen=True, slots=True, order=True)

@@ -19,7 +19,7 @@ from formateur.record.derived.dissent import dissenters, unbound_parties
 from formateur.record.events.offices import Candidature
 from formateur.record.model.commitment_terms import Candidacy, Commitment
 from formateur.record.model.commitments import Backs, Refuses, Together, Votes
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 # The prefixes of their ids.
 OWN_CANDIDATE, CABINET, DELEGATION = "own-candidate-", "cabinet-", "delegation-"

@@ -20,7 +20,7 @@ from typing import NamedTuple
 from formateur.record.derived.dissent import unbound_parties
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Promise
 from formateur.record.model.commitments import Votes
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition
 
 Members = Mapping[str, frozenset[int]]

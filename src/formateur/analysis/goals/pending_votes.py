@@ -31,7 +31,7 @@ from formateur.constitution.steps import (
     Step,
     motion_key,
 )
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Sitting
 from formateur.voting.chamber import Composition
 from formateur.voting.rules import Bound, Rule, VoteThreshold

@@ -69,7 +69,7 @@ from formateur.record.model.commitment_terms import (
     Promise,
 )
 from formateur.record.model.commitments import Attends, Opposition, StaysAway, Votes
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import quotas_of
 from formateur.voting.rules import MostVotes

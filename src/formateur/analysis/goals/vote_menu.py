@@ -7,7 +7,7 @@ from typing import Literal, NamedTuple, get_args
 from formateur.constitution.decisions import DECISION_KINDS, Decision, DecisionKind
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import Step, motion_key
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 VoteKind = Literal["investiture", "president", DecisionKind]
 VOTE_KINDS: tuple[VoteKind, ...] = get_args(VoteKind)

@@ -52,7 +52,7 @@ from formateur.constitution.steps import motion_key
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import count, format_date
 from formateur.record.descriptions import describe_chamber
-from formateur.record.polity import Situation, require_situation
+from formateur.record.situation import Situation, require_situation
 from formateur.record.state.chambers import UPPER
 from formateur.spelling import fold_text
 from formateur.voting.chamber import Composition

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from formateur.errors import ModelError
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition
 
 

@@ -6,7 +6,7 @@ from datetime import date
 from formateur.analysis.routing.routes import Route
 from formateur.record.model.event import earliest_source_date
 from formateur.record.model.schema import Leverage
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 def known_pressure(situation: Situation) -> Iterator[tuple[str, Leverage]]:

@@ -38,7 +38,7 @@ from formateur.errors import ModelError
 from formateur.record.derived.party_sizes import is_joint_group
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.model.commitments import Custom, NeverWith, StaysAway
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.tally import Action
 
 COST_UNIT = 10_000

@@ -10,8 +10,8 @@ from formateur.record.events import Agreement, CabinetChange, Dispute, PutForwar
 from formateur.record.events.offices import Act
 from formateur.record.model.event import Entry, EventBody, is_earlier
 from formateur.record.model.fates import Fate, Gravity
-from formateur.record.polity import Situation
 from formateur.record.replay.lapses import parties_behind
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import DisputeSpan
 
 YEAR_DAYS = 365

@@ -17,7 +17,7 @@ from formateur.record.events import (
 )
 from formateur.record.model.event import Event, Subject
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 AGED_DAYS = 90  # after which even the latest count is named with its month
 COUNT = (Subject.SEATS, Subject.CABINET)  # the facts behind any claim of a majority

@@ -8,7 +8,7 @@ from formateur.record.events.governments import Talks
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Entry, EventBody
 from formateur.record.model.portfolios import Portfolios
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 def portfolios_in(entry: Entry) -> Portfolios | None:

@@ -16,8 +16,8 @@ from typing import NamedTuple
 
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.commitments import Backs, Refuses
-from formateur.record.polity import Situation
 from formateur.record.replay.contradictions import is_breach
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 
 

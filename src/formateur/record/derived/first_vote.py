@@ -5,7 +5,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.record.events import GovernmentChange
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import INVESTITURE_DAYS
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.voting.scalars import Duration
 
 

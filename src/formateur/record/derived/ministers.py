@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from formateur.record.events import HeldBallot
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,8 +16,10 @@ from formateur.record.events import Commit, GovernmentChange, PartyChange
 from formateur.record.model.commitments import NeverWith, NotRelyingOn, Together
 from formateur.record.model.event import Entry, Event, Subject, sort_entries
 from formateur.record.model.ranges import DayRange
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.record.state.blocs import Bloc
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import Reference, ReferenceKind, find_references

@@ -7,7 +7,7 @@ from formateur.record.events import Election
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Subject
 from formateur.record.model.schema import Party, split_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import steps_deciding_on
 from formateur.voting.chamber import Composition
 

@@ -17,7 +17,7 @@ from formateur.record.catalog.countries import code_of, country
 from formateur.record.events import BlocChange, Contact
 from formateur.record.model.event import Entry, earliest_source_date
 from formateur.record.model.schema import Leverage, PressureOutcome
-from formateur.record.polity import Period
+from formateur.record.period import Period
 
 
 @dataclass(frozen=True)

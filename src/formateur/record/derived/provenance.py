@@ -10,7 +10,7 @@ from formateur.record.events import ChamberDissolution
 from formateur.record.events.cabinet import SideStated
 from formateur.record.model.event import Entry, EventBody, Subject
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 # The events that move a procedure on, or put somebody into or out of office.
 STEPS = (

@@ -15,8 +15,9 @@ from formateur.record.events.cabinet import (
     ChamberDissolution,
     SideStated,
 )
-from formateur.record.events.seats import BlocChange, Election, PartyChange, SeatsHeld, SeatMove
-from formateur.record.events.parties import Merger, NewLeader, Split
+from formateur.record.events.seats import Election, SeatsHeld, SeatMove
+from formateur.record.events.bloc_changes import BlocChange
+from formateur.record.events.parties import Merger, NewLeader, PartyChange, Split
 from formateur.record.events.statements import Change, Contact, Incident, Lift, Statement, Commit
 from formateur.record.events.disputes import Dispute, Settlement, Suspension
 from formateur.record.events.courts import LegalChallenge, DeadlineSet, MilestoneReached, Ruling

@@ -27,7 +27,6 @@ from formateur.record.model.commitment_terms import (
 from formateur.record.model.commitments import Backs, Together
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.fates import Fate
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import (
     Coalition,
@@ -36,6 +35,7 @@ from formateur.record.replay.lapses import (
     replaced_deals,
     ties_of,
 )
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment, Cabinet
 from formateur.record.state.tenure import Tenure
 from formateur.voting.references import (

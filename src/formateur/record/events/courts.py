@@ -14,8 +14,8 @@ from formateur.errors import ProcedureError, suggest
 from formateur.formatting import format_date, without_article
 from formateur.record.descriptions import describe_office
 from formateur.record.model.event import Entry, EventBody, find_named, kind
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.voting.references import (
     OfficeId,
     PersonId,

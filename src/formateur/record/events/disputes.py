@@ -6,8 +6,8 @@ from formateur.errors import suggest
 from formateur.record.descriptions import conjugate, with_reason
 from formateur.record.model.dispute_terms import DisputeId, DisputeTerms
 from formateur.record.model.event import Entry, EventBody, kind
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import DisputeSpan
 from formateur.voting.scalars import Text
 

@@ -22,7 +22,6 @@ from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.fates import Gravity
 from formateur.record.model.portfolios import Portfolios
 from formateur.record.model.schema import INTERIM_STATUSES, CabinetStatus
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import parties_behind, signed_by, ties_of
 from formateur.record.replay.skipping import (
@@ -30,6 +29,7 @@ from formateur.record.replay.skipping import (
     skip_formation,
     skip_to_government,
 )
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote, tally_of
 from formateur.record.state.situation_parts import Cabinet, Setback
 from formateur.record.state.tenure import Tenure

@@ -14,7 +14,6 @@ from formateur.formatting import format_date, join_list, past_tense, possessive
 from formateur.record.descriptions import describe_names, describe_person, with_reason
 from formateur.record.model.commitment_terms import Holders
 from formateur.record.model.event import Entry, EventBody, kind
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.skipping import (
     allow_mandate,
@@ -24,6 +23,7 @@ from formateur.record.replay.skipping import (
     give_mandate,
     require_election,
 )
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Cabinet, steps_deciding_on
 from formateur.voting.references import (
     ActorId,

@@ -1,4 +1,4 @@
-"""Parties: one splits, several merge, or somebody new leads one."""
+"""Parties: one forms, splits or ends, several merge, or somebody new leads one."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -6,17 +6,18 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated
 
 from formateur.errors import suggest
-from formateur.formatting import join_list
+from formateur.formatting import count, join_list
 from formateur.record.descriptions import conjugate, describe_person
 from formateur.record.events.seats import SeatMove
 from formateur.record.model.commitment_terms import Parties
 from formateur.record.model.event import Entry, EventBody, Subject, kind
-from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.model.schema import FormerName, Party, split_of
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.record.state.situation_parts import Cabinet
 from formateur.voting.references import (
+    GroupId,
     PartyId,
     PersonId,
     ReferenceKind,
@@ -26,6 +27,71 @@ from formateur.voting.scalars import Bool, Id, Int, Text
 
 if TYPE_CHECKING:
     from formateur.record.replay.inspection import Inspection
+
+
+@kind
+class PartyChange(EventBody):
+    """A party comes into being, is renamed, or ends."""
+
+    KEY = "party"
+
+    forms: Id | None = None
+    """The id of a party that comes into being."""
+    renames: PartyId | None = None
+    """The party that changes its name."""
+    ends: PartyId | None = None
+    """The party that ends; its seats have moved before."""
+    name: Text | None = None
+    group: GroupId | None = None
+    """Its group in the chamber."""
+    short: Text | None = None
+    """What to call it in a sentence."""
+    community: Id | None = None
+    independents: Bool = False
+    """true for individuals who each decide alone."""
+
+    def check(self, inspection: Inspection) -> None:
+        if self.forms:
+            inspection.declare_actor(self.forms, "choose another id")
+        elif self.renames and self.name is None:
+            inspection.add(message="missing 'name'; say what it is called from now on", key=True)
+        elif self.ends:
+            if inspection.are_names_valid and (seats := inspection.seats_of(self.ends)):
+                remedy = "move them to another party or to 'vacant' before it ends"
+                inspection.add(
+                    "ends", message=f"{self.ends} still has {count(seats, 'seat')}; {remedy}"
+                )
+            inspection.ended[self.ends] = inspection.entry
+        elif not self.renames:
+            message = "says nothing; write forms, renames or ends and the party's id"
+            inspection.add(message=message, key=True)
+
+    def apply(self, entry: Entry, builder: StateBuilder) -> None:
+        if self.forms and self.forms not in builder.parties:
+            fields = {
+                "short": self.short,
+                "group": self.group,
+                "community": self.community,
+                "independents": self.independents,
+            }
+            builder.parties[self.forms] = Party(name=self.name or self.forms, **fields)
+            builder.seats.setdefault(self.forms, split_of(0))
+        elif self.renames in builder.parties and self.name:
+            party = builder.parties[self.renames]
+            builder.parties[self.renames] = party.renamed(entry.day, self.name, self.short)
+
+    def describe(self, situation: Situation) -> str:
+        if self.forms:
+            return f"a new party or group is formed: {self.name or situation.name(self.forms)}"
+        if not self.renames:
+            return f"a party or group ceases to exist: {situation.name(self.ends or '')}"
+        if self.renames not in situation.parties:
+            return f"{situation.name(self.renames)} is renamed {self.name}"
+        party = situation.parties[self.renames]
+        old: Party | FormerName = party
+        if party.name == self.name and party.former_names:  # the day's situation has the new name
+            old = party.former_names[-1]
+        return f"{'the ' if old.article else ''}{old.short or old.name} is renamed {self.name}"
 
 
 class PartySwitch(EventBody):

@@ -16,8 +16,8 @@ from formateur.record.events.governments import GovernmentChange
 from formateur.record.events.offices import OfficeChange
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.fates import Fate, Gravity
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote, tally_of
 from formateur.voting.references import OfficeId, PersonId, ReferenceKind, SelfChecked
 from formateur.voting.scalars import Bool, Day, Int, Text

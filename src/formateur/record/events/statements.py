@@ -30,9 +30,9 @@ from formateur.record.model.commitments import (
     amend_commitment,
 )
 from formateur.record.model.event import Entry, EventBody, kind
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import ended_part, superseded_by, without_targets
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import build_composition
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (

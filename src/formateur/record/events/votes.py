@@ -24,9 +24,9 @@ from formateur.formatting import format_date, join_list, past_tense
 from formateur.record.descriptions import describe_names, describe_person
 from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.model.fates import Fate
-from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.skipping import at_step, confirms_government, require_election
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import RecordedBallot, Sitting, steps_deciding_on
 from formateur.voting.chamber import RecordedTally

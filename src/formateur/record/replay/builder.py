@@ -25,12 +25,10 @@ An event that the constitution does not allow is listed in ``forbidden``, and th
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import NamedTuple
 
 from formateur.constitution import engine
 from formateur.constitution.ballots import regain_confidence
 from formateur.constitution.deadlines import StartedDeadline
-from formateur.constitution.decisions import DECISION_KINDS
 from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.state import (
     UNRECORDED_CAUSE,
@@ -43,16 +41,17 @@ from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry, Rank, Subject, is_earlier
 from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Fate, Gravity
 from formateur.record.model.schema import (
-    INTERIM_STATUSES,
     Party,
     split_of,
 )
-from formateur.record.polity import Period, Situation, may_skip_steps
-from formateur.record.replay import lapses
+from formateur.record.period import Period
+from formateur.record.replay import lapses, overtaken
 from formateur.record.replay.annulments import annulment_dates
 from formateur.record.replay.deadline_watch import DeadlineWatch, is_met_late
+from formateur.record.replay.handover import Before, change_government
 from formateur.record.replay.header_state import opening_blocs, opening_cabinet, opening_state
 from formateur.record.replay.lapses import Coalition, PledgeEnd, ended_part
+from formateur.record.situation import Situation, may_skip_steps
 from formateur.record.state.blocs import SeatClaim, count_members
 from formateur.record.state.chambers import UPPER, build_composition, without_first_chamber
 from formateur.record.state.held_votes import HeldVote, add_vote
@@ -92,15 +91,6 @@ PARTIES = (ReferenceKind.PARTY, ReferenceKind.ACTOR, ReferenceKind.SEATED)
 def replay_period(period: Period, day: date, known: date) -> Situation:
     """Return the situation at the end of ``day``, from the events that were public by ``known``."""
     return StateBuilder(period, known).apply_until(day).situation()
-
-
-class _Before(NamedTuple):
-    """How the government stood before the event that is being applied."""
-
-    state: State
-    cabinet: Cabinet
-    tenure: Tenure
-    leader: str | None  # of the incoming cabinet
 
 
 class StateBuilder:
@@ -279,21 +269,21 @@ class StateBuilder:
             return
         self.applied.append(entry)
         overdue = self._admit_late_step(entry)
-        before = _Before(self.state, self.cabinet, self.tenure, self.leader_of(self.incoming))
+        before = Before(self.state, self.cabinet, self.tenure, self.leader_of(self.incoming))
 
         self._prepare_for(entry)
         self._apply_own_effect(entry)
 
         # The rest follows from the event, though no report says so.
-        self._change_government(entry, before)
-        self._end_overtaken_pledges(entry, before)
+        change_government(self, entry, before)
+        overtaken.end_overtaken_pledges(self, entry, before)
         if entry.what.is_coup and self.state.dissolution:
             self._abolish_dissolved_chamber()
         self._note_lateness(entry, overdue)
-        self._end_nominations(before.state)
-        self._end_alliances(before.state)
-        self._end_handovers(before.state)
-        self._end_overtaken_disputes(before)
+        overtaken.end_nominations(self, before.state)
+        overtaken.end_alliances(self, before.state)
+        overtaken.end_handovers(self, before.state)
+        overtaken.end_overtaken_disputes(self, before)
 
     def _admit_late_step(self, entry: Entry) -> list[StartedDeadline]:
         """Reopen the step of ``entry`` if a deadline has closed it; return what is overdue."""
@@ -338,124 +328,6 @@ class StateBuilder:
         except (ProcedureError, ModelError) as error:
             self.forbid(entry, str(error), getattr(error, "cite", None))
 
-    def _change_government(self, entry: Entry, before: _Before) -> None:
-        """Put into office the cabinet that goes with the head; after a fall, await the next."""
-        if Subject.GOVERNMENT not in entry.what.SUBJECTS:  # those events set the cabinet themselves
-            self._take_office(before.state)
-        if entry.is_added and entry.event.kind != "cabinet":
-            self._keep_reappointed_cabinet(before)
-        if self.setback and self.setback.needs_successor:
-            self.begin_formation()
-
-    def _take_office(self, before: State) -> None:
-        """Change the cabinet if the last event, applied to the state ``before``, calls for that.
-
-        The incoming cabinet takes office with a new head of government, or when a government sits
-        under the head for whom it was named. If none was named, the new head's is not on record.
-        """
-        previous, head = before.heads[-1], self.state.heads[-1]
-        old_cabinet = self.cabinet
-        is_elected = self.procedure_on(self.day).leading_office in before.filled
-        # A president who is sworn in again keeps the old ministers until new ones are named.
-        is_sworn_in_again = is_elected and head.who == previous.who
-        keeps_ministers = is_sworn_in_again and not self.state.government_since
-        is_new_tenure = head != previous and not keeps_ministers
-        is_acting_head_confirmed = head.who == previous.who and previous.acting
-        has_new_head = is_new_tenure and not is_acting_head_confirmed
-        is_named_for_head = self._is_incoming_for_head(before)
-
-        if len(self.state.heads) < len(before.heads):
-            # A head who resigns on the day of their election never took office.
-            self.cabinet = self.outgoing
-        elif is_new_tenure and self.incoming.agreed and (head.acting or not is_named_for_head):
-            self.cabinet = Cabinet()  # the agreement was for somebody else, and waits
-        elif has_new_head or (self.state.government_since and is_named_for_head):
-            self.outgoing = self.cabinet
-            self.cabinet = self.incoming
-            self.incoming = Cabinet()
-
-        if self.cabinet is not old_cabinet:  # it now rests on the steps, not on the last such event
-            self.basis.pop(Subject.GOVERNMENT, None)
-            self.basis.pop(Subject.CABINET, None)
-        if _is_fresh_start(before, self.state):
-            self.setback = None
-
-    def _is_incoming_for_head(self, before: State) -> bool:
-        """Return whether the incoming cabinet is that of whoever now heads the government."""
-        incoming, head = self.incoming, self.state.heads[-1]
-        if not incoming.agreed or incoming.under is not None:
-            return bool(incoming.parties) and incoming.under in (None, head.who)
-        # A deal that names no leader may be the opposition's, and so waits for a change.
-        has_changed = head != before.heads[-1] or _is_fresh_start(before, self.state)
-        return has_changed and self.situation().may_lead_incoming(head.who)
-
-    def _keep_reappointed_cabinet(self, before: _Before) -> None:
-        """Keep the outgoing parties if a user reappoints the head and names no others."""
-        head = self.state.heads[-1].who
-        if self.cabinet.parties or head is None or head != before.state.heads[-1].who:
-            return
-        outgoing = before.cabinet
-        parties = tuple(party for party in outgoing.parties if party not in self.cabinet.support)
-        if parties:
-            support = self.cabinet.support or outgoing.support
-            self.cabinet = replace(self.cabinet, parties=parties, support=support)
-
-    def _end_overtaken_pledges(self, entry: Entry, before: _Before) -> None:
-        """End the pledges that the change of government by ``entry`` has settled or broken."""
-        if before.tenure.has_ended:
-            self._end_motions_on_caretaker(entry)
-        else:
-            self._end_pledges_on_old_government(entry, before.state)
-        self._end_opposition_to_predecessor(entry, before.state)
-        if self.cabinet is not before.cabinet:
-            self._end_pledges_broken_in_office(entry, before)
-        if self.deal and self.incoming.agreed and self.leader_of(self.incoming) != before.leader:
-            # Only now is it known whom the deal was for.
-            coalition = self.coalition_of(self.incoming)
-            self.end_pledges(lapses.broken_by(coalition, self.deal), self.deal)
-
-    def _end_motions_on_caretaker(self, entry: Entry) -> None:
-        """End the pledges on motions about a caretaker, if ``entry`` has brought a government."""
-        if not self.tenure.has_ended:
-            # Those that name no motion were about whoever would come, and not about the caretaker.
-            self.end_votes_on(DECISION_KINDS, entry)
-
-    def _end_pledges_on_old_government(self, entry: Entry, before: State) -> None:
-        """End the pledges about the government of the state ``before``, if ``entry`` ends it."""
-        old, new = before.heads[-1], self.state.heads[-1]
-        has_new_head = new.who != old.who and not (new.acting or old.acting)
-        if not (self.tenure.has_ended or has_new_head):
-            return
-        self.end_votes_on((None, *DECISION_KINDS), entry)
-        formed = before.government_since if before.formation_start else old.since
-        if formed is None or formed >= self.day:
-            return  # a head who resigns on the day of their election never took office
-        pledges, procedure = self.commitments.values(), self.procedure_on(self.day)
-        promises = lapses.of_last_formation(formed, old.who, self.day, pledges, procedure)
-        self.end_pledges(promises, entry)
-
-    def _end_opposition_to_predecessor(self, entry: Entry, before: State) -> None:
-        """End the older pledges to vote against, if ``entry`` has put a new head in office."""
-        is_formed = self.tenure is Tenure.FULL_POWERS and _is_fresh_start(before, self.state)
-        if not is_formed or self.state.heads[-1].who == before.heads[0].who:
-            return
-        start = self.state.formation_start or self.day
-        self.end_pledges(lapses.opposition_before(start, self.commitments.values()), entry)
-
-    def _end_pledges_broken_in_office(self, entry: Entry, before: _Before) -> None:
-        """End the pledges that parties break by sitting in the regular cabinet that ``entry`` made.
-
-        One that only stays on from the cabinet ``before`` may still mean to leave the next.
-        """
-        if self.cabinet.status or not (self.commitments and self.cabinet.parties):
-            return
-        situation = self.situation()
-        head = situation.government.head
-        coalition = Coalition(situation, self.cabinet.parties, leader=head, is_in_office=True)
-        newcomers = coalition.inside.difference(situation.parties_of(before.cabinet.parties))
-        if newcomers or _is_fresh_start(before.state, self.state):
-            self.end_pledges(lapses.broken_by(coalition, entry), entry)
-
     def _abolish_dissolved_chamber(self) -> None:
         """After a coup, the election for which parliament was dissolved is no longer to come."""
         decrees = (entry for entry in reversed(self.applied) if entry.event.kind == "dissolves")
@@ -469,59 +341,6 @@ class StateBuilder:
         for deadline in overdue:
             if is_met_late(deadline, step, self.state, self.context(entry.day)):
                 self.late_events.append((entry, deadline))
-
-    def _end_nominations(self, before: State) -> None:
-        """Clear a step's candidates after an attempt, if nominations last for one try only."""
-        for name, attempts in self.state.attempts_since_election.items():
-            if len(attempts) > len(before.attempts_since_election.get(name, ())):
-                nomination = self.procedure_on(self.day).steps[name].nomination
-                if nomination and nomination.for_one_try:
-                    self.candidates.pop(name, None)
-
-    def _end_alliances(self, before: State) -> None:
-        """End the electoral alliances if a government has just taken office."""
-        if self.state.government_since and not before.government_since:
-            self.blocs = {key: bloc for key, bloc in self.blocs.items() if not bloc.is_electoral}
-
-    def _end_handovers(self, before: State) -> None:
-        """Forget when a prime minister was to hand over, if another has just taken office."""
-        has_new_head = self.state.heads[-1].who != before.heads[-1].who
-        if not has_new_head or self.tenure is not Tenure.FULL_POWERS:
-            return
-        if self.period.polity.file.system == "parliamentary":  # elsewhere a fixed term sets the day
-            for what, title in list(self.schedule):
-                if what == "handover":
-                    del self.schedule[what, title]
-
-    def _end_overtaken_disputes(self, before: _Before) -> None:
-        """End the disputes that an exit, a fall, an election or a filled office has settled."""
-        if before.tenure is Tenure.FULL_POWERS and self.disputes:
-            self._end_partners_disputes(before.cabinet)
-        self.end_disputes(lambda span: _has_lapsed(span, before.state, self.state, self.cabinet))
-
-    def _end_partners_disputes(self, old: Cabinet) -> None:
-        """End the disputes within the ``old`` cabinet, if it has just fallen or lost a side.
-
-        One of this very day is kept: it tells why.
-        """
-        has_fallen = self.tenure.has_ended
-        if self.cabinet is old and not has_fallen:
-            return
-        situation = self.situation()
-        partners = set(situation.parties_of(old.parties + old.support))
-        inside = situation.parties_of(old.parties)
-        gone = {party for party in partners if not situation.side_of(party)}
-        gone.update(party for party in inside if situation.side_of(party) != "cabinet")
-
-        def is_over(span: DisputeSpan) -> bool:
-            if span.dispute.office or span.entry.day == self.day:
-                return False
-            sides = [lapses.parties_behind([side], situation) for side in span.dispute.between]
-            if not all(side & partners for side in sides):
-                return False
-            return has_fallen or any(side & partners <= gone for side in sides)
-
-        self.end_disputes(is_over)
 
     # --- what events use
 
@@ -859,31 +678,3 @@ def _parties_named(entry: Entry, known: Mapping[str, Party]) -> list[str]:
 def _steps_for_same_office(procedure: Procedure, step: str) -> list[str]:
     office = procedure.steps[step].fills if step in procedure.steps else None
     return steps_deciding_on(procedure, office or procedure.leading_office)
-
-
-def _is_fresh_start(before: State, state: State) -> bool:
-    """Return whether, from ``before`` to ``state``, a government was formed or got a new head.
-
-    A head who is appointed anew counts as new, unless they are only acting.
-    """
-    previous, head = before.heads[-1], state.heads[-1]
-    if state.government_since not in (None, before.government_since):
-        return True
-    return head.who not in (None, previous.who) or (head != previous and not head.acting)
-
-
-def _has_lapsed(span: DisputeSpan, before: State, state: State, cabinet: Cabinet) -> bool:
-    """Return whether the change from ``before`` to ``state`` ends the dispute of ``span``.
-
-    An election ends any dispute. One over an office ends when that is filled, and any other when a
-    government is formed with a regular ``cabinet``.
-    """
-    if state.election_day != before.election_day:
-        return True
-    if office := span.dispute.office:
-        is_new_holder = state.holders.get(office) not in (None, before.holders.get(office))
-        return is_new_holder or office in state.filled - before.filled
-    is_formed = state.government_since not in (None, before.government_since)
-    # One that begins as a government falls and is replaced, all on one day, is over just that.
-    is_over_change = span.entry.day == before.formation_start == state.government_since
-    return is_formed and not is_over_change and cabinet.status not in INTERIM_STATUSES

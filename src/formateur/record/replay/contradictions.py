@@ -31,7 +31,7 @@ from formateur.record.model.commitments import (
     Tolerates,
     Votes,
 )
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 
 # With one of these keys a commitment does not always bind.
 QUALIFIERS = ("when", "unless", "sitting", "ballots")

@@ -14,7 +14,7 @@ from formateur.record.model.schema import (
     PeriodFile,
     membership,
 )
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.record.state.blocs import Bloc
 from formateur.record.state.situation_parts import (
     Cabinet,

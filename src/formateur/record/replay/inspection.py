@@ -18,7 +18,7 @@ from formateur.errors import Problem
 from formateur.record.model.commitment_terms import Candidacy, Holding
 from formateur.record.model.event import Entry
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (

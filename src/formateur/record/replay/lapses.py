@@ -50,8 +50,8 @@ from formateur.record.model.commitments import (
 from formateur.record.model.dispute_terms import DisputeTerms
 from formateur.record.model.event import Entry, is_earlier
 from formateur.record.model.fates import INVESTITURE_DAYS
-from formateur.record.polity import Situation
 from formateur.record.replay.contradictions import supersedes
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 
 Pledges = Iterable[ActiveCommitment]

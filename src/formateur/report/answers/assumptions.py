@@ -18,7 +18,7 @@ from formateur.constitution.decisions import DecisionKind
 from formateur.errors import FormateurError, SentenceError
 from formateur.polling.typed_poll import PartyFigures
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.polity import Situation, require_situation
+from formateur.record.situation import Situation, require_situation
 from formateur.report.document.messages import phrase
 from formateur.report.parts.combination_table import CombinationRow
 from formateur.scenarios import assuming

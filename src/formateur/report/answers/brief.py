@@ -23,7 +23,7 @@ from formateur.record import events
 from formateur.record.derived.completeness import last_seen
 from formateur.record.derived.deals import deals_of_day, standing_deals
 from formateur.record.model.event import Aspect, Entry, Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.wait_background import background_sections, earlier_section
 from formateur.report.document.evidence import Role, in_role
 from formateur.report.document.messages import format_day, format_month, phrase, say

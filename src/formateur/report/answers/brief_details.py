@@ -8,7 +8,7 @@ from formateur.formatting import capitalize, sentence
 from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.descriptions import describe_event
 from formateur.record.model.event import Aspect, Entry, Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import Chronology, DatedLine, Passage, Section, Sentence
 from formateur.report.parts.constitution_report import describe_step

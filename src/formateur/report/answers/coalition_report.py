@@ -27,7 +27,7 @@ from formateur.record.derived.party_sizes import (
     outnumbering_independents,
 )
 from formateur.record.derived.provenance import sits_until_election
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.decision_brief import decision_brief, describe_decision
 from formateur.report.document.messages import say, say_note, sum_evidence
 from formateur.report.document.reports import Report

@@ -35,7 +35,7 @@ from formateur.formatting import join_list
 from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.event import Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import (
     as_heading,

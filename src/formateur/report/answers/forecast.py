@@ -8,7 +8,7 @@ from formateur.analysis.assessment import assess
 from formateur.analysis.findings.negotiations import find_talks
 from formateur.errors import FormateurError
 from formateur.forecasting.prediction import Prediction, Unavailable, Withheld
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.answers.forecast_formation import (
     describe_mandate_and_vote,

@@ -10,7 +10,7 @@ from formateur.formatting import sentence
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
 from formateur.record.model.polls import Poll
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast_plan import ForecastPlan, describe_unavailable
 from formateur.report.answers.scenario_report import what_if

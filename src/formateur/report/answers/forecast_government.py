@@ -16,7 +16,7 @@ from formateur.polling.seat_allocation import describe_count
 from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.model.polls import PollAverage, list_members
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.answers.forecast_plan import (

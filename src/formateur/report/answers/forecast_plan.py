@@ -13,7 +13,7 @@ from formateur.forecasting.simulation import ElectionForecast
 from formateur.polling.electoral_law import electoral_system_of, known_parties
 from formateur.record.model.polls import list_members
 from formateur.record.model.schema import FORMAT
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.document.evidence import Evidence

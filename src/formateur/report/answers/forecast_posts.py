@@ -8,7 +8,7 @@ from formateur.forecasting.track_record import track_record
 from formateur.record.derived.bargaining import Round, RoundStatus, running_round
 from formateur.record.derived.deals import last_portfolios, ministry_custom
 from formateur.record.derived.party_sizes import sort_by_size
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.forecast_plan import ForecastPlan
 from formateur.report.document.messages import format_month, join, phrase, say_note
 from formateur.report.document.sections import Passage, Table

@@ -24,7 +24,7 @@ from formateur.polling.list_names import list_label
 from formateur.polling.poll_average import share_of
 from formateur.record.model.commitments import NotRelyingOn
 from formateur.record.model.polls import PollAverage, list_members
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.report.document.messages import Name, format_month, join, phrase
 from formateur.report.document.sections import Row, Table

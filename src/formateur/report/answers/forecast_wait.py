@@ -12,7 +12,7 @@ from formateur.forecasting.talks import OWN_WAITS, own_waits
 from formateur.forecasting.track_record import track_record
 from formateur.history.waits import all_waits
 from formateur.record.derived.party_sizes import has_majority
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.forecast_plan import ForecastPlan
 from formateur.report.document.messages import format_day, join, phrase, say_note, sum_evidence
 from formateur.report.document.sections import Sentence, Table

@@ -13,7 +13,7 @@ from formateur.analysis.power.game import PROCEDURE, VotingGame
 from formateur.analysis.power.players import Player
 from formateur.constitution.step_text import step_label
 from formateur.formatting import format_decimal, format_exact, format_large, percent, sentence
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.columns import Column
 from formateur.report.document.messages import (
     join,

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from formateur.analysis.findings.entitlements import BlocShift, find_bloc_shift
 from formateur.analysis.stability import assess_stability
 from formateur.record.model.commitments import Backs
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.scenario_votes import majority_change, say_change
 from formateur.report.document.messages import join, phrase
 from formateur.report.document.sections import Sentence

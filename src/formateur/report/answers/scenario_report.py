@@ -37,7 +37,7 @@ from formateur.record.events import (
 from formateur.record.events.disputes import Dispute
 from formateur.record.model.event import EventBody
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import RouteScenario
 from formateur.report.answers.decision_brief import (
     decision_report,

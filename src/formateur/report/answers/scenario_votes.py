@@ -14,7 +14,7 @@ from formateur.analysis.vote_arithmetic import has_groups
 from formateur.analysis.whip import VoteShift, WhipCount
 from formateur.constitution.step_text import step_label
 from formateur.record.model.commitments import Custom
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import Argument, join, phrase, sum_evidence
 from formateur.report.document.sections import SeatCount, Sentence, Tag
 from formateur.report.lead.lead_causes import describe_aim

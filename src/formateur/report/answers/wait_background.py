@@ -6,7 +6,7 @@ from formateur.analysis.assessment import Assessment
 from formateur.analysis.findings.finding import Finding
 from formateur.analysis.findings.pressure import PatronAim
 from formateur.record.derived.bargaining import is_dispute_current
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import (
     Chronology,

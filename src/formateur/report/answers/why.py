@@ -21,7 +21,7 @@ from formateur.constitution.consequences import is_formality
 from formateur.errors import SolverLimitError
 from formateur.record.descriptions import describe_commitment
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.decision_brief import decision_why
 from formateur.report.answers.wait_background import context_section, earlier_section
 from formateur.report.document.messages import join, phrase, say, say_note, sum_evidence

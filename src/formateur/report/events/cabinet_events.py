@@ -7,7 +7,7 @@ from formateur.record import events
 from formateur.record.derived.bargaining import ends_proposal
 from formateur.record.events import Resignation
 from formateur.record.model.event import EventBody
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import Argument
 from formateur.report.document.sections import Tag
 from formateur.report.events.items import EventDay, News, Weight, news_item

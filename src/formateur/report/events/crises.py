@@ -16,7 +16,7 @@ from formateur.record.events import (
 )
 from formateur.record.model.event import Entry
 from formateur.record.model.fates import Fate
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import Argument, join, phrase
 from formateur.report.events.cabinet_events import changes_deal
 from formateur.report.events.items import Development, EventDay, News, Weight

@@ -7,7 +7,7 @@ from functools import cached_property
 
 from formateur.record import events
 from formateur.record.model.event import EventBody
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument
 from formateur.report.wording.drafts import Draft, draft

@@ -12,7 +12,7 @@ from formateur.record import events
 from formateur.record.derived.provenance import sits_until_election
 from formateur.record.events import Resignation
 from formateur.record.model.event import EventBody, find_named
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import Name, phrase
 from formateur.report.events.cabinet_events import cabinet_arguments
 from formateur.report.events.items import Development, EventDay, News, Weight, news_item

@@ -6,7 +6,7 @@ from formateur.analysis.findings.pressure import PatronAim
 from formateur.record import events
 from formateur.record.derived.patron_acts import PatronAct
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import join, phrase
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.fact_evidence import (

@@ -6,7 +6,7 @@ from formateur.record import events
 from formateur.record.descriptions import describe_conditions
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import join, phrase
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names

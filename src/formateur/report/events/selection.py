@@ -28,7 +28,7 @@ from formateur.analysis.results import Analysis
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
 from formateur.record.model.event import Aspect, Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Role, in_role
 from formateur.report.events.cabinet_events import (
     cabinet_news,

@@ -13,7 +13,7 @@ from formateur.record.derived.ministers import count_ministers, ministers_in
 from formateur.record.events import ConfidenceVote
 from formateur.record.events.votes import Announcement
 from formateur.record.model.event import EventBody
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, phrase
 from formateur.report.document.sections import Sentence, Tag

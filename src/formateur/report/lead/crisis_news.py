@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.record import events
 from formateur.record.model.fates import Fate, Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.events.items import News, Weight
 from formateur.report.events.selection import select_news
 

@@ -29,7 +29,7 @@ from formateur.analysis.vote_arithmetic import is_open_race, turns_on_quorum
 from formateur.constitution.step_text import acting_body, group_label, step_label, verb_phrase
 from formateur.formatting import title_in_sentence
 from formateur.record.model.event import Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import Argument, Name, phrase, say, say_note
 from formateur.report.document.sections import Sentence

@@ -32,7 +32,7 @@ from formateur.analysis.goals.pending_votes import (
 from formateur.constitution.consequences import Sanction
 from formateur.constitution.step_text import step_label, verb_phrase
 from formateur.record import events
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.sections import Tag
 from formateur.report.events.office_events import actor_name
 from formateur.report.events.patron_events import describe_visit

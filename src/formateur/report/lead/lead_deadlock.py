@@ -24,7 +24,7 @@ from formateur.analysis.findings.negotiations import ProposedTalks
 from formateur.analysis.findings.pressure import PatronAim
 from formateur.constitution.step_text import step_label
 from formateur.record import events
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import Argument, join, phrase
 from formateur.report.document.sections import Tag

@@ -34,7 +34,7 @@ from formateur.record.derived.provenance import is_remainder
 from formateur.record.events import GovernmentChange
 from formateur.record.model.event import Aspect, Subject
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import Name, format_day, format_month, phrase
 from formateur.report.document.sections import Tag
 from formateur.report.events.crises import describe_crisis

@@ -37,7 +37,7 @@ from formateur.record.derived.provenance import naming_event
 from formateur.record.descriptions import describe_commitment
 from formateur.record.model.event import Aspect, Subject
 from formateur.record.model.schema import INTERIM_STATUSES
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence, as_background
 from formateur.report.document.messages import format_month, join, phrase
 from formateur.report.document.sections import Tag

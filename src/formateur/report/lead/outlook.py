@@ -94,7 +94,7 @@ from formateur.record.events import (
     Talks,
 )
 from formateur.record.model.event import Aspect, Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import format_due, phrase

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from formateur.record import events
 from formateur.record.derived.election_counts import is_newer_count
 from formateur.record.model.event import ENDINGS, Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.events.dispute_events import describe_marked
 from formateur.report.events.items import Weight
 from formateur.report.events.patron_events import describe_visit

@@ -21,7 +21,7 @@ from formateur.analysis.findings.deadlock import NEWS_DAYS
 from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.analysis.findings.standings import VoteAhead
 from formateur.record import events
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.events.items import Development, News, Weight
 from formateur.report.events.selection import select_news
 from formateur.report.lead.crisis_news import crisis_of_day, is_undone

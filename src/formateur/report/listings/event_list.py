@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from formateur.formatting import sentence
 from formateur.record.descriptions import describe_commitment, describe_event
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, phrase, say_note, statement
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Chronology, DatedLine, Lead, Table

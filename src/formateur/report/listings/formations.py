@@ -9,8 +9,9 @@ from formateur.formatting import iso_date
 from formateur.history.succession import cabinets
 from formateur.record.catalog.library import polity_id_of
 from formateur.record.events import OfficeChange
-from formateur.record.polity import Period, Situation
+from formateur.record.period import Period
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import format_day, phrase, say, table_evidence
 from formateur.report.document.reports import Report

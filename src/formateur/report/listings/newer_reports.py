@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.document.messages import as_heading, format_day, phrase, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Quotation, Quotations, RecordNote, Sentence

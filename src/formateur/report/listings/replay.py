@@ -7,7 +7,8 @@ from typing import Any
 
 from formateur.formatting import iso_date
 from formateur.parallel import JobRunner
-from formateur.record.polity import Period, Situation
+from formateur.record.period import Period
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase, say, say_note, table_evidence
 from formateur.report.document.reports import Report

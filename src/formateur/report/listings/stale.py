@@ -10,7 +10,8 @@ from formateur.formatting import capitalize
 from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import Election, Scheduled, SeatsHeld
 from formateur.record.model.event import Entry
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import Sitting
 from formateur.report.document.messages import as_heading, format_day, phrase, say_note
 from formateur.report.document.reports import Report

@@ -8,7 +8,7 @@ from formateur.history.waits import Wait, all_waits, library_waits
 from formateur.record.catalog.countries import country, country_of
 from formateur.record.derived.provenance import steps_on
 from formateur.record.model.event import Aspect
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import say
 from formateur.report.document.sections import Sentence

@@ -39,7 +39,7 @@ from formateur.constitution.steps import (
     motion_key,
 )
 from formateur.formatting import capitalize, iso_date, sentence
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import is_any_unchecked
 from formateur.report.document.messages import as_heading, phrase, plain_note, say, say_note
 from formateur.report.document.sections import Passage

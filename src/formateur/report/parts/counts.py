@@ -37,7 +37,7 @@ from formateur.record.derived.party_sizes import (
     second_chambers,
 )
 from formateur.record.derived.provenance import side_events
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.layout import ASSUMED

@@ -7,7 +7,7 @@ from formateur.analysis.pick_order import PickOrder
 from formateur.record.derived.deals import portfolios_in
 from formateur.record.model.event import DealTerm, Entry
 from formateur.record.model.portfolios import Portfolios
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import join, phrase, sum_evidence
 from formateur.report.document.sections import Passage

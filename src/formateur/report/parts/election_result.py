@@ -14,7 +14,7 @@ from formateur.analysis.findings.election_lead import find_election_lead, seats_
 from formateur.record.derived.election_counts import HeldElection, held_elections
 from formateur.record.derived.party_sizes import group_as_elected
 from formateur.record.model.schema import split_of
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import as_heading, phrase, say
 from formateur.report.document.sections import (

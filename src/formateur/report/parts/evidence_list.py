@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Role, merge_items
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import Passage, Section, evidence_in

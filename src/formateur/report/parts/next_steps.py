@@ -42,7 +42,7 @@ from formateur.constitution.step_text import (
 from formateur.constitution.steps import WITHOUT_LIMIT, End, Motion, Step, motion_key
 from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.model.fates import Fate
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import join, phrase, say, say_note
 from formateur.report.document.sections import Passage, Sentence, Tag
 from formateur.report.parts.upcoming import (

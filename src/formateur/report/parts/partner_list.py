@@ -14,7 +14,7 @@ from formateur.record.derived.bargaining import Round
 from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.events import Talks
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_month, join, phrase, say
 from formateur.report.document.sections import (
     PartnerItem,

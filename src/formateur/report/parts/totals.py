@@ -14,7 +14,7 @@ from dataclasses import replace
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.whip import WhipCount
 from formateur.record.derived.completeness import count_date, is_count_current
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.report.document.messages import format_month, phrase
 from formateur.report.document.sections import PARTNER_ROWS, SeatCount, SeatRow, Total

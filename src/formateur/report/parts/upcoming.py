@@ -31,7 +31,7 @@ from formateur.constitution.steps import (
 from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import ConfidenceVote, DeadlineSet, Election, Scheduled
 from formateur.record.model.event import Aspect, Entry, Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import (
     Argument,

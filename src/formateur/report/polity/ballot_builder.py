@@ -18,7 +18,7 @@ from formateur.analysis.whip import WhipCount
 from formateur.constitution.step_text import group_label, replace_group_ids, step_label, verb_phrase
 from formateur.constitution.steps import Motion, motion_key
 from formateur.formatting import capitalize
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import join, phrase, say_note
 from formateur.report.document.sections import PartySeats, RouteItem
 from formateur.report.lead.outlook import Outlook

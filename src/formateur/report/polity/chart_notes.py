@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from formateur.record.derived.completeness import is_count_current
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence, citations_in
 from formateur.report.document.layout import short_citation
 from formateur.report.document.messages import join, phrase

@@ -34,7 +34,7 @@ from formateur.analysis.vote_arithmetic import rule_kind
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.step_text import step_label
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase, say_note
 from formateur.report.document.sections import (
     NOT_CALLED_ROW,

@@ -6,7 +6,7 @@ from datetime import date
 
 from formateur.history.succession import cabinets, elections_of
 from formateur.history.waits import is_voted_down, polity_waits, resulting_cabinets
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_month, phrase
 
 

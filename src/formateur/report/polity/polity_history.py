@@ -14,7 +14,7 @@ from formateur.record.descriptions import describe_vote
 from formateur.record.model.event import Aspect, all_published_before
 from formateur.record.model.fates import Fate
 from formateur.record.model.schema import Person
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.report.document.messages import (
     as_heading,

@@ -7,7 +7,7 @@ from formateur.analysis.agenda import Phase
 from formateur.analysis.decision_votes import DecisionOutlook
 from formateur.analysis.whip import WhipCount
 from formateur.record.derived.deals import standing_deals
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.brief import background_sentences
 from formateur.report.answers.wait_background import context_section
 from formateur.report.answers.why import why

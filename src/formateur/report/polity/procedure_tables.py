@@ -15,7 +15,7 @@ from formateur.constitution.steps import Motion
 from formateur.formatting import capitalize
 from formateur.record.catalog.library import LIBRARY, library_constitutions
 from formateur.record.derived.completeness import is_count_current
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import decides_on
 from formateur.report.document.messages import format_day, phrase
 from formateur.report.document.sections import Row, Table

@@ -22,7 +22,7 @@ from formateur.analysis.findings.deadlock import find_appointed_head, is_waiting
 from formateur.analysis.wait_course import active_talks
 from formateur.record import events
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, format_month, phrase, say_note
 from formateur.report.document.sections import Sentence, Threshold
 from formateur.report.events.items import Weight

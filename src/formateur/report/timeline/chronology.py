@@ -14,7 +14,8 @@ from formateur.parallel import JobRunner
 from formateur.record.catalog.cache import cached_row
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.events import Election
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.report.document.evidence import EvidenceItem
 from formateur.report.document.messages import (
     format_day,

@@ -17,7 +17,7 @@ from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.event import ENDINGS, Entry, EventBody
 from formateur.record.model.fates import Gravity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import say

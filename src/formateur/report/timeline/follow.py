@@ -12,7 +12,9 @@ from formateur.formatting import format_date
 from formateur.record.catalog.countries import countries, country
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.model.event import Entry
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.document.sections import Sentence
 from formateur.report.lead.outlook import Outlook

@@ -9,7 +9,7 @@ from formateur.record import events
 from formateur.record.derived.bargaining import ends_proposal
 from formateur.record.derived.election_counts import is_result
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import Chronology, DatedLine, Section, told_in
 from formateur.report.events.dispute_events import announces_date

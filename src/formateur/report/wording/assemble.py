@@ -27,7 +27,7 @@ from formateur.record.derived.completeness import (
 from formateur.record.events.seats import Election, SeatsHeld
 from formateur.record.model.event import Subject
 from formateur.record.model.merged_events import MergeStatus
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Role, in_role
 from formateur.report.document.messages import (
     as_heading,

@@ -15,7 +15,7 @@ from formateur.analysis.whip import LegalThreshold, WhipCount
 from formateur.constitution.step_text import group_label
 from formateur.record.derived.provenance import deal_event, steps_on
 from formateur.record.model.event import Aspect, Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.evidence import Evidence, Role, as_background, in_role, merge_items
 from formateur.report.document.messages import Argument, format_day, phrase, sum_evidence

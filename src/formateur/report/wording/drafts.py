@@ -10,7 +10,7 @@ from typing import TypeGuard
 
 from formateur.formatting import capitalize
 from formateur.record.model.event import Aspect, Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import Argument, Name, phrase, say, say_note
 from formateur.report.document.sections import Sentence, Tag

@@ -19,7 +19,7 @@ from formateur.record.descriptions import describe_end, describe_event
 from formateur.record.events import Commit
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Aspect, Entry, Event, Subject
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Citation, Evidence, EvidenceItem, Role, in_role
 from formateur.report.document.messages import phrase
 from formateur.report.wording.naming import Names

@@ -22,7 +22,7 @@ from formateur.analysis.findings.pledge_strength import (
     strength_by_author,
 )
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.wording.naming import Names
 

@@ -16,7 +16,7 @@ from formateur.record.descriptions import (
 )
 from formateur.record.model.event import Entry
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import LatestDay, Name, format_day, join, phrase
 
 MAX_PARTIES = 5

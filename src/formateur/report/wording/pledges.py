@@ -19,7 +19,7 @@ from formateur.record.model.commitments import (
     Votes,
 )
 from formateur.record.model.event import earliest_source_date
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.report.document.evidence import Role, in_role
 from formateur.report.document.layout import short_citation

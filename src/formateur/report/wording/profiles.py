@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from formateur.record.derived.party_sizes import sort_by_size
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.blocs import Bloc
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import Passage, Section, Sentence, walk

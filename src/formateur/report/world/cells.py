@@ -13,7 +13,8 @@ from formateur.record.derived.party_sizes import largest_parties, sort_by_size
 from formateur.record.model.event import Subject
 from formateur.record.model.fates import Gravity
 from formateur.record.model.schema import Party, Person
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.world.rows import NOT_APPLICABLE, PARTY_LABELS, Cells
 

@@ -13,7 +13,7 @@ from formateur.forecasting.survival import band_of
 from formateur.history.succession import cabinets
 from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import ChamberDissolution
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.tenure import Tenure
 from formateur.report.document.evidence import is_any_unchecked
 from formateur.report.document.messages import phrase

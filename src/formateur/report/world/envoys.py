@@ -11,7 +11,7 @@ from formateur.formatting import join_list
 from formateur.record.catalog.countries import code_of, country_in_sentence
 from formateur.record.catalog.library import RECORD_DATE, polity_id_of
 from formateur.record.derived.patron_acts import PatronAct, patron_acts
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.report.document.messages import format_day, join, phrase, say, table_evidence
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Chronology, DatedLine, Lead, Section, Sentence, cite

@@ -9,8 +9,10 @@ from formateur.record.descriptions import describe_terms, describe_vote
 from formateur.record.events import Lift
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import COMMITMENTS, Entry
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.report.world.history_rows import library_key

@@ -30,7 +30,9 @@ from formateur.history.waits import (
 from formateur.record.events import CabinetChange, ChamberDissolution, Election, SeatsHeld
 from formateur.record.model.event import Aspect, Subject
 from formateur.record.model.schema import membership
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.record.state.party_names import short_arabic_names
 from formateur.report.world.cells import (
     cabinet_cells,

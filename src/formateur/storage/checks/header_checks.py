@@ -12,7 +12,7 @@ from formateur.errors import suggest
 from formateur.record.derived.election_counts import not_called_at_opening
 from formateur.record.model.commitments import POLITY
 from formateur.record.model.schema import membership_problems, split_of
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.record.replay.inspection import Inspection, ProblemCollector
 from formateur.record.state.chambers import (
     UPPER,

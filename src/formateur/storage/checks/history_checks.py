@@ -12,8 +12,9 @@ from formateur.formatting import join_list
 from formateur.record.events import CabinetChange, Election, GovernmentChange, Split
 from formateur.record.model.event import Entry
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.situation import Situation
 
 MAX_UNFOLLOWED_WAIT_DAYS = 240  # the library's longer waits are all followed day by day
 MAX_HANDOVER_DAYS = 90  # from a first election until a ruler gives way to a cabinet

@@ -9,7 +9,7 @@ from formateur.errors import nearest, suggest
 from formateur.record.descriptions import list_events_to_name
 from formateur.record.model.event import find_named
 from formateur.record.model.schema import LOWER
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.record.replay.inspection import Inspection
 from formateur.record.state.chambers import UPPER, seat_keys
 from formateur.voting.references import Reference, ReferenceKind

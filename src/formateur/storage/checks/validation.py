@@ -19,9 +19,10 @@ from formateur.record.events.statements import promises_named_candidate
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
 from formateur.record.model.event import Entry, earliest_source_date
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Situation
+from formateur.record.period import Period
 from formateur.record.replay.contradictions import contradiction
 from formateur.record.replay.inspection import Inspection, ProblemCollector
+from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.storage.checks.header_checks import check_header
 from formateur.storage.checks.name_checks import check_names

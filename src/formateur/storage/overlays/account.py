@@ -12,7 +12,8 @@ from formateur.record.descriptions import describe_event
 from formateur.record.model.event import Entry
 from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.ranges import DayRange
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.storage.formats.yaml_edit import to_yaml_line
 from formateur.storage.overlays.identities import Identities
 from formateur.storage.overlays.overlay import PendingEvent

@@ -14,7 +14,8 @@ from formateur.record.events.parties import NewLeader, PartySwitch
 from formateur.record.model.event import Entry, Event
 from formateur.record.model.polity_files import PolityFile
 from formateur.record.model.schema import OverlayFile, Party, PeriodFile, Person
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.record.state.person_names import find_namesake, find_person, is_same_person
 from formateur.spelling import fold_text
 from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name

@@ -30,7 +30,8 @@ from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.ranges import ONE_DAY, DayRange, split_ranges
 from formateur.record.model.schema import OverlayFile, PeriodFile, Person
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.record.state.gaps import NO_GAP, RecordGap
 from formateur.storage.overlays.identities import corrected_names, renamed_file, renamed_period
 from formateur.storage.polity_folder import PolityFolder

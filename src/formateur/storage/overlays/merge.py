@@ -53,7 +53,8 @@ from formateur.record.model.event import PUBLISHED, Entry, Event, day_of_referen
 from formateur.record.model.merged_events import MergeStatus
 from formateur.record.model.schema import OverlayFile
 from formateur.record.model.yaml_document import Document
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
 from formateur.storage.overlays.account import describe_events

@@ -10,7 +10,8 @@ from formateur.record.derived.opening import is_opening_event
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.merged_events import MergeStatus
 from formateur.record.model.ranges import ONE_DAY, DayRange
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.overlays.overlay import PendingEvent
 from formateur.voting.references import find_references

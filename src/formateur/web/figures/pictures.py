@@ -16,7 +16,7 @@ from markupsafe import Markup
 
 from formateur.record.catalog.library import cache_folder
 from formateur.record.derived.completeness import count_date
-from formateur.record.polity import Situation, require_situation
+from formateur.record.situation import Situation, require_situation
 from formateur.report.answers.brief import brief
 from formateur.report.document.layout import footnoted_sources, short_citation
 from formateur.report.document.messages import phrase

@@ -7,7 +7,7 @@ from math import inf, isfinite
 
 from formateur.formatting import join_list
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_short_day, phrase
 from formateur.report.document.sections import PartySeats, SeatCount, SeatRow, Side
 from formateur.report.polity.coalition_builder import CoalitionBuilder

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.layout import legible_color
 from formateur.report.document.sections import Row
 from formateur.report.polity.polity_history import END_OF_WAR

@@ -15,7 +15,7 @@ from formateur.analysis.wait_course import mandate_spans, missed_deadlines
 from formateur.constitution.step_text import is_deputy_step
 from formateur.formatting import capitalize
 from formateur.record.model.event import Entry
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import format_day, format_short_day, phrase
 from formateur.report.document.sections import Row, Sentence, evidence_in

@@ -6,7 +6,8 @@ from typing import Any, NamedTuple
 from formateur.constitution.step_text import country_label
 from formateur.history.waits import awaited_cabinet
 from formateur.record.catalog.library import library_formations, polity_id_of
-from formateur.record.polity import Period, Polity
+from formateur.record.period import Period
+from formateur.record.polity import Polity
 from formateur.report.listings.formations import GOVERNMENT, formation_waits, longest_wait_row
 from formateur.report.parts.counts import chamber_count
 from formateur.report.world.cells import place_cells

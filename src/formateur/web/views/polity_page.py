@@ -13,7 +13,7 @@ from formateur.formatting import capitalize
 from formateur.record.catalog.library import library_constitutions
 from formateur.record.derived.deals import deals_of_day
 from formateur.record.derived.party_sizes import largest_parties
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.coalition_report import routes_report

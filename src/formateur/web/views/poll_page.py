@@ -12,7 +12,7 @@ from urllib.parse import quote_plus, urlencode
 from formateur.analysis.goals.question import build_question
 from formateur.polling.electoral_law import chamber_size, electoral_system_of
 from formateur.record.model.schema import Party
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast import Forecast, forecast
 from formateur.report.document.evidence import Evidence

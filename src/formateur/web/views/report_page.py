@@ -8,7 +8,7 @@ from formateur.analysis.queries import analyze
 from formateur.constitution.step_text import country_label
 from formateur.formatting import format_date
 from formateur.news.reading import Reading
-from formateur.record.polity import Period
+from formateur.record.period import Period
 from formateur.report.document.layout import footnoted_sources, short_citation
 from formateur.report.document.messages import phrase
 from formateur.report.lead.outlook import Outlook

@@ -8,7 +8,8 @@ from pydantic import BaseModel
 from formateur.analysis.goals.vote_menu import VoteKind, countable_votes
 from formateur.history.endings import cabinet_endings
 from formateur.record.catalog.countries import country
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day
 from formateur.report.document.sections import Sentence
 from formateur.report.lead.outlook import Outlook

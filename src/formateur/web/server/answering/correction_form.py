@@ -18,7 +18,7 @@ from formateur.editing.typed_events import RecordEvent, TypedEvent
 from formateur.editing.undo import before_changes_to
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.syntax.parser import add_people, build_event
 from formateur.web.server.answering.tools import Tools
 from formateur.web.server.forms.controls import PREFIX, all_controls

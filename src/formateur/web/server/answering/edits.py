@@ -21,7 +21,7 @@ from formateur.editing.undo import delete_events, overrule, requested_change, un
 from formateur.errors import FormateurError
 from formateur.record.catalog.countries import country, country_of
 from formateur.record.catalog.library import is_library_polity
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.document.messages import as_heading
 from formateur.storage.files import load_or_library
 from formateur.storage.inbox import dismiss, restore

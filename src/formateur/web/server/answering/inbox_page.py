@@ -16,7 +16,8 @@ from formateur.errors import FormateurError
 from formateur.news.text import sentence_spans
 from formateur.record.catalog.library import library_polities
 from formateur.record.model.event import Authorship
-from formateur.record.polity import Polity, Situation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.document.sections import Quotation
 from formateur.report.listings.newer_reports import quote

@@ -25,7 +25,7 @@ from formateur.polling.poll_average import average_on
 from formateur.polling.typed_poll import parse_poll
 from formateur.record.catalog.library import is_shared
 from formateur.record.model.polls import list_members
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import is_typed
 from formateur.report.answers.scenario_report import describe_effect
 from formateur.report.document.sections import Quotations, Sentence, Table

@@ -22,7 +22,9 @@ from formateur.formatting import format_date
 from formateur.news.keywords import kind_of_news
 from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.catalog.library import library_polities
-from formateur.record.polity import Period, Polity, Situation
+from formateur.record.period import Period
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume, is_typed
 from formateur.report.listings.newer_reports import confirmation, report_counts, reports_section
 from formateur.report.wording.assemble import authors_of

@@ -20,7 +20,7 @@ from formateur.editing.field_types import unpack_event
 from formateur.editing.reference_names import ReferenceNames, pledge_labels
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.report.listings.stale import PassedDate, passed_dates
 from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import enterable_milestones, voting_steps_for_office

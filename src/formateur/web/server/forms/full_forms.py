@@ -26,7 +26,7 @@ from formateur.editing.reference_names import FOUNDING, PEOPLE, ReferenceNames
 from formateur.editing.typed_events import RecordEvent
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
-from formateur.record.polity import Situation
+from formateur.record.situation import Situation
 from formateur.storage.formats.yaml_edit import to_flow_yaml
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.voting.references import ReferenceKind
