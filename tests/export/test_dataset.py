@@ -18,7 +18,7 @@ from formateur.report.document.sections import Row, Table
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_period
 from helpers.samples import FORMATIONS
-from helpers.small import SPANISH, load_text
+from helpers.small import SPANISH, load_text, self_contained
 
 
 @cache
@@ -107,7 +107,7 @@ def test_deleting_what_became_known_later_changes_nothing(day: str) -> None:
         if str(entry.known) <= day
     )
     shorter = build_formation(
-        formation().file.model_copy(update={"events": kept}), formation().constitution
+        self_contained(formation()).model_copy(update={"events": kept}), formation().constitution
     )
     assert (
         situation_report(shorter.on(day)).sections == situation_report(formation().on(day)).sections

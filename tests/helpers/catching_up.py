@@ -52,14 +52,18 @@ def release(formation: fm.Formation, last_day: date, without: Sequence[Entry] = 
     """A library that has one formation, up to a day."""
     entries = tuple(e for e in formation.entries if e.day <= last_day and e not in without)
     undated = {"patrons": {}, "seating": ()}  # they may name a bloc that forms later
-    file = formation.file.model_copy(update={"until": None, "as_of": last_day, **undated})
-    return replace(
+    header = formation.header.model_copy(update={"until": None, "as_of": last_day, **undated})
+    polity = replace(
         formation.polity,
         file=formation.polity.file.model_copy(update={"as_of": last_day}),
         history=tuple(entry for entry in entries if entry.is_history),
         ranges=(DayRange(formation.id, formation.begins, is_day_by_day=True),),
-        read_period=lambda polity, _: replace(formation, file=file, entries=entries, polity=polity),
+        read_period=lambda polity, _: replace(
+            formation, header=header, entries=entries, polity=polity
+        ),
     )
+    polity.snapshots[formation.begins] = formation.state_before
+    return polity
 
 
 def with_own(library: fm.Polity, events: Iterable[Data], seen: date) -> fm.Polity:

@@ -10,7 +10,8 @@ from typing import Any
 import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
-from formateur.record.model.schema import FORMAT, PeriodFile
+from formateur.record.model.event import Subject
+from formateur.record.model.schema import FORMAT, DeclaredBloc, Dissolved, InOffice, PeriodFile
 from formateur.record.period import Period
 from formateur.record.situation import Situation
 from formateur.storage.documents import build_formation
@@ -105,9 +106,8 @@ def load_text(text: str, name: str = "(text)") -> Period:
 def vouched_for(place: str, day: str) -> fm.Situation:
     """Return a day of closed history as if it were followed, so that its count is current."""
     period = fm.load(place).on(day).period
-    return fm.Formation(**{part.name: getattr(period, part.name) for part in fields(period)}).on(
-        day
-    )
+    parts = {part.name: getattr(period, part.name) for part in fields(period)}
+    return fm.Formation(**parts | {"rules": period.constitution}).on(day)
 
 
 def allies_veto() -> fm.Situation:
@@ -116,20 +116,55 @@ def allies_veto() -> fm.Situation:
     return fm.load(path).on(day)
 
 
+def self_contained(formation: Period) -> PeriodFile:
+    """Return the file of a library's period with the header that a user would have to write."""
+    opening = formation.opening.situation()
+    cabinet, dissolution = opening.cabinet, opening.state.dissolution
+    government = InOffice(
+        head=opening.government.head,
+        since=opening.government.since,
+        formed=cabinet.since,
+        cabinet=cabinet.parties,
+        support=cabinet.support,
+        opposition=cabinet.opposition,
+        unknown=cabinet.unknown,
+        status=cabinet.status,
+        outgoing=opening.awaits_government,
+        outgoing_since=opening.state.formation_start,
+    )
+    is_elected = opening.follows_election and opening.state.election_day == formation.begins
+    seats = opening.basis.get(Subject.SEATS)
+    blocs = {
+        key: DeclaredBloc(name=bloc.name, members=tuple(bloc.members), article=bloc.article)
+        for key, bloc in opening.blocs.items()
+    }
+    update = {
+        "begins": None if is_elected else formation.begins,
+        "based_on": seats.event.sources if seats else (),
+        "vacant": {key or "lower": n for key, n in opening.vacant.items() if key and n}
+        or opening.vacant.get("", 0),
+        "blocs": blocs | formation.header.blocs,
+        "government": government,
+        "dissolved": dissolution
+        and Dissolved(since=dissolution.since, election=dissolution.election_due),
+        "earlier": tuple(entry.event for entry in formation.earlier),
+    }
+    return formation.file.model_copy(update=update)
+
+
 def as_own_file(name: str, formation: Period) -> str:
     """Return a formation of the library as the text of a self-contained file with the id ``name``."""
     events = [entry.event for entry in formation.entries]
-    header = formation.file.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+    file = self_contained(formation)
+    header = file.model_dump(mode="json", by_alias=True, exclude_defaults=True)
     # In the library, an election or a count brings in a party by naming it.
-    references = chain(*map(find_references, (*formation.file.earlier, *events)))
+    references = chain(*map(find_references, (*file.earlier, *events)))
     named = {reference.name for reference in references}
     formed = {getattr(event.what, "forms", None) for event in events}
-    for party_id in sorted(
-        named & formation.known_parties.keys() - formed - {*formation.file.blocs}
-    ):
+    for party_id in sorted(named & formation.known_parties.keys() - formed - {*file.blocs}):
         party = formation.known_parties[party_id].model_dump(mode="json", exclude_defaults=True)
         header["parties"].setdefault(party_id, party)
-    header |= {"formation": name, "earlier": [event.to_data() for event in formation.file.earlier]}
+    header |= {"formation": name, "earlier": [event.to_data() for event in file.earlier]}
     header |= {"customs": formation.documents[""].data.get("customs")}
     header |= {"until": None, "as_of": formation.ends}
     header.pop("events", None)
@@ -155,7 +190,7 @@ def write_own_file(place: str, day: str) -> Path:
     formation = fm.load(place).on(day).period
     entries = tuple(entry for entry in formation.entries if str(entry.day) <= day)
     update = {"constitution": "my-rules", "until": date.fromisoformat(day)}
-    own = replace(formation, entries=entries, file=formation.file.model_copy(update=update))
+    own = replace(formation, entries=entries, header=formation.header.model_copy(update=update))
     rules = {**formation.constitution.raw, "constitution": "my-rules"}
     Path("my-rules.yaml").write_text(to_flow_yaml(rules), "utf-8")
     Path("mine.yaml").write_text(as_own_file("mine", own), "utf-8")

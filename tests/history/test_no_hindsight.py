@@ -43,10 +43,10 @@ def without_what_came_after(formation: fm.Formation, day: date) -> fm.Formation:
     """The formation with every event deleted that was not known on the day."""
     entries = tuple(entry for entry in formation.entries if entry.known <= day)
     events = tuple(entry.event for entry in entries if not entry.is_history)
-    file = formation.file.model_copy(update={"events": events})
+    header = formation.header.model_copy(update={"events": events})
     polity = formation.polity
     polity = replace(polity, history=tuple(e for e in polity.history if e.known <= day))
-    shortened = replace(formation, entries=entries, file=file, polity=polity)
+    shortened = replace(formation, entries=entries, header=header, polity=polity)
     vars(shortened)["ends"] = formation.ends  # where the record ends is told on every day
     return shortened
 

@@ -65,8 +65,8 @@ def test_swapped_counts_are_not_called_right() -> None:
 def test_a_ballot_that_is_not_on_record_is_said_first_and_nothing_differs() -> None:
     eve = date(2025, 5, 5)
     entries = tuple(entry for entry in GERMANY.entries if entry.day <= eve)
-    file = GERMANY.file.model_copy(update={"as_of": eve, "until": None})
-    reading = read(TEXT.replace("352", "325"), replace(GERMANY, entries=entries, file=file))
+    header = GERMANY.header.model_copy(update={"as_of": eve, "until": None})
+    reading = read(TEXT.replace("352", "325"), replace(GERMANY, entries=entries, header=header))
     assert reading.headline.startswith("Nothing is on record yet for 6 May 2025")
     assert [row.status for row in reading.figures] == [
         FigureStatus.NOT_ON_RECORD,

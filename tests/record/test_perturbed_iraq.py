@@ -12,10 +12,11 @@ from formateur.record.catalog.library import LIBRARY
 from formateur.record.model.schema import PeriodFile
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_period
-from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
 from helpers.samples import sampled
+from helpers.small import as_own_file
 
-FORMATION = load_period("iraq-2021").documents[""].data  # every sentence by its keys
+FORMATION = parse_yaml(as_own_file("iraq-2021", load_period("iraq-2021")), "iraq-2021.yaml").data
 CONSTITUTION = read_yaml(LIBRARY / "iraq" / "constitution-2005.yaml").data
 EVE = "2022-02-06"
 BOYCOTTS = ("sadrist-boycott", "siyada-boycott", "kdp-boycott")

@@ -3,7 +3,7 @@
 ``formateur update`` and ``formateur add`` write to your own folder. This adds what they wrote to
 each polity's ``history.yaml`` and ``polity.yaml``, checks the folder, and renames your file to
 ``NAME.published``. A polity whose folder would then have an error is left as it was; a
-warning, as of a veto that an election has outlived, is printed.
+warning, as of a source that is never used, is printed.
 """
 
 import re

@@ -141,7 +141,7 @@ class Camp:
         """
         situation = self.situation
         leader = situation.government.head if self.row.is_government else self.row.leader
-        people = [actor for actor in actors if actor in situation.period.people]
+        people = [actor for actor in actors if actor in situation.people]
         parties = set(situation.parties_of(actor for actor in actors if actor not in people))
         if leader:
             return leader in people or party_of(situation, leader) in parties

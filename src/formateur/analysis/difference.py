@@ -49,7 +49,7 @@ class Difference:
 
         def ids(situation: Situation) -> list[str]:
             rules = [rule.id for rule in situation.rules_on(self.old.day)]
-            return rules + [custom.id for custom in situation.period.file.customs]
+            return rules + [custom.id for custom in situation.customs]
 
         return [key for key in ids(self.old) if key not in ids(self.new)]
 

@@ -9,6 +9,7 @@ States are immutable: every change returns a new one.
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import takewhile
 
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import FALL, AttemptLimit, End, EntryCondition, Step
@@ -375,6 +376,19 @@ class State:
         closed_steps = {step for step in downstream if procedure.leads_to_government.get(step)}
         tracks = tuple(track for track in self.tracks if track.step not in closed_steps)
         return replace(self, tracks=tracks)
+
+    def without_steps(self) -> State:
+        """Return who is in office and whether a government is awaited, with nothing pending."""
+        who = self.heads[-1].who
+        tenures = takewhile(lambda head: head.who == who, reversed(self.heads))
+        return State(
+            holders=self.holders,
+            heads=tuple(tenures)[::-1],
+            election_day=self.election_day,
+            formation_start=None if self.government_since else self.formation_start,
+            government_since=self.government_since,
+            dissolution=self.dissolution,
+        )
 
     def begin_formation(self, day: date, milestone: str) -> State:
         """Return the state at the start of a new formation without an election.

@@ -52,7 +52,7 @@ from formateur.record.state.situation_parts import Lapse, decides_on
 from formateur.spelling import fold_text
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import unique_name, validate_event
-from formateur.storage.overlays.identities import renamed_period
+from formateur.storage.overlays.identities import renamed_situation
 from formateur.syntax.oaths import complete_government, complete_tenure
 from formateur.syntax.parser import (
     ParsedSentence,
@@ -205,8 +205,7 @@ class _EventRequest:
         if original:
             before = situation_before(self.draft, original, day)
             names = find_new_names(sentence, original, before, self.draft)
-            period = renamed_period(before.period, {new.key: new.name for new in names})
-            before = period.on(day, known=date.max) if names else before
+            before = renamed_situation(before, {new.key: new.name for new in names})
         wording, parsed = _interpret(sentence, before)
         parsed = _awaiting_oath(place_new_lists(parsed, self.new_lists, before), before, original)
         unplaced = _unanswered_lists(parsed, self._answered_lists(sentence), before)

@@ -440,7 +440,7 @@ def _placed(party: Party, answer: str, situation: Situation) -> Party:
 
 def doubt_person(name: str, situation: Situation) -> str | None:
     """Return the doubt about a new person whose name is much like one on record, or None."""
-    known = {fold_text(person.name): person.name for person in situation.period.people.values()}
+    known = {fold_text(person.name): person.name for person in situation.people.values()}
     if GENERATIONAL_SUFFIX.fullmatch(fold_text(name).split()[-1].rstrip(".")):
         return None  # the child of somebody on record
     similar = get_close_matches(fold_text(name), known, 1, MISSPELLING_SIMILARITY)

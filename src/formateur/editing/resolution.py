@@ -51,7 +51,7 @@ class NameResolver:
 
     def candidacy(self, name: str) -> Data:
         """Return the fields of a candidacy; raise `FormateurError` if the name seems misspelt."""
-        people = self.situation.period.people
+        people = self.situation.people
         if name in people:
             return {"candidate": [name], **infer_office([name], self.situation)}
         candidacy: Data | None = self._match("candidacy", name)
@@ -92,7 +92,7 @@ class NameResolver:
 
     def party_or_person(self, name: str) -> str:
         """Return the id of a person on record, or else of a party or bloc, as `party` does."""
-        people = self.situation.period.people
+        people = self.situation.people
         found = None if self.situation.party_names.find_one(name) else find_person(name, people)
         return found or self.party(name)
 

@@ -589,7 +589,7 @@ def describe_conflicts(before: Situation, after: Situation) -> tuple[str, ...]:
     as_of = period.polity.file.as_of
     if not period.polity.is_in_library or before.day >= as_of:
         return ()
-    last_day = min(period.file.until or as_of, as_of)
+    last_day = min(period.header.until or as_of, as_of)
     # For each day of which the record states facts: the day on which to look for the effect.
     test_days = {last_day: last_day}
     for entry in period.entries:

@@ -137,7 +137,7 @@ def _people(situation: Situation) -> Iterator[Row]:
     holders = situation.state.holders
     mentioned = {*situation.period.file.holders.values()}
     mentioned.update(_strings_in(tuple(entry.what for entry in situation.entries)))
-    for name, person in situation.period.people.items():
+    for name, person in situation.people.items():
         if name in mentioned:
             party = situation.parties.get(person.party or "")
             steps = (step for step in situation.candidates if name in situation.candidates_at(step))
@@ -213,7 +213,7 @@ def _commitments(situation: Situation) -> Iterator[Row]:
                 **_mark(custom_evidence(situation, custom)),
             },
         )
-        for custom in situation.period.file.customs
+        for custom in situation.customs
         if custom.since is None or custom.since <= situation.day
     ]
     known = {*situation.parties, *situation.blocs}
@@ -349,7 +349,7 @@ def _deadlines(situation: Situation) -> Iterator[Row]:
 
 def _patrons(situation: Situation) -> Iterator[Row]:
     """Yield the outside powers' visits and aims that were known on the day, past ones too."""
-    present = {*situation.parties, *situation.blocs, *situation.period.people}
+    present = {*situation.parties, *situation.blocs, *situation.people}
     for entry in situation.entries:
         if isinstance(entry.what, BlocChange):
             present.add(entry.what.bloc)
@@ -388,7 +388,7 @@ def _patron_row(act: PatronAct, situation: Situation) -> Row:
 
 
 def _sources(situation: Situation) -> Iterator[Row]:
-    for name, source in situation.period.sources.items():
+    for name, source in situation.sources.items():
         yield {"source": name} | source_cells(source)
 
 
@@ -531,13 +531,13 @@ def _formation_row(period: Period, end: Situation) -> Row:
         wait for wait in formation_waits(period) if wait["waited_for"] == GOVERNMENT and wait["to"]
     ]
     return {
-        "title": period.file.title,
-        "country": country_of(period.file.constitution) or None,
-        "constitution": period.file.constitution,
+        "title": period.header.title,
+        "country": country_of(period.header.constitution) or None,
+        "constitution": period.header.constitution,
         "election": iso_date(period.file.election),
         "begins": iso_date(period.begins),
         "ends": iso_date(period.ends),
-        "grade": period.file.grade,
+        "grade": period.header.grade,
         "governed": not end.awaits_government,
         "days": max((wait["days"] for wait in ended), default=None),
     }
@@ -554,7 +554,7 @@ def _cabinets(situations: Iterable[Situation]) -> Iterator[Row]:
         cabinet = situation.government.cabinet
         # A first minister leads together with a deputy, and so is not the head on record.
         head = situation.government.head or situation.state.holders.get("first_minister")
-        person = situation.period.people.get(head or "")
+        person = situation.people.get(head or "")
         yield {
             "number": number,
             "started": iso_date(situation.day),
@@ -574,7 +574,7 @@ def record_report(periods: Sequence[Period], what: str = "all") -> Report:
     """Return the whole record of some periods as tables, one or ``all``."""
     joined = _join_tables(periods)
     wanted = joined if what == "all" else {what: joined[what]}
-    title = join_list(period.file.title for period in periods)
+    title = join_list(period.header.title for period in periods)
     return Report("export", title, tuple(wanted.values()))
 
 

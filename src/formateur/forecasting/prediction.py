@@ -583,7 +583,7 @@ def _has_party_seats(situation: Situation) -> bool:
 
 def _is_on_record(person: str, situation: Situation) -> bool:
     """True unless ``person`` is known only from a user's events or assumptions."""
-    return person in situation.period.file.people or person in situation.polity.file.people
+    return person in situation.period.opening.named_people or person in situation.polity.file.people
 
 
 def _is_voted_down(situation: Situation) -> bool:

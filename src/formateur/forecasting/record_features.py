@@ -34,7 +34,6 @@ from formateur.record.derived.bargaining import (
 )
 from formateur.record.model import commitment_terms as terms
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Firmness
-from formateur.record.model.event import Subject
 from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
@@ -147,10 +146,7 @@ class Statements:
 
     def _binds_chamber(self, active: ActiveCommitment) -> bool:
         """Return whether ``active`` was made for the parliament whose cabinet is forecast."""
-        election = self.opportunity.situation.basis.get(Subject.ELECTION)
-        # At its own elections, the library ends the pledges that lapse.
-        is_older = election and election.overlay and active.latest.day < election.day
-        if self.opportunity.is_present_chamber and not is_older:
+        if self.opportunity.is_present_chamber:  # its election has ended the others
             return True
         if active.commitment.lasts is None:
             return bool(active.latest.overlay)  # a user's sentence has no way to say it

@@ -327,7 +327,7 @@ def _chamber(situation: Situation) -> ChamberSeats | None:
 def _implied_government(situation: Situation, previous: CabinetSpell | None) -> GovernmentChange:
     """Return the head's party, status and title on a day on which no event states them."""
     government = situation.government
-    person = situation.period.people.get(government.head or "")
+    person = situation.people.get(government.head or "")
     party, status = person.party if person else None, government.cabinet.status
     if previous and previous.head == government.head:
         status = status or ("caretaker" if government.acting else None)

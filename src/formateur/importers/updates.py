@@ -351,7 +351,7 @@ class RowComparison:
     def head_of_state(self) -> Data | None:
         """Return the event for another head of state, where that is an office of its own."""
         incumbent, since = self.current.head_of_state, self.row.day("president_since")
-        is_separate = self.current.period.file.head_of_state is not None
+        is_separate = self.current.period.header.head_of_state is not None
         if not is_separate or self.names.has_name(incumbent, self.row["president"]):
             return None
         self._require_newer_holder("president", since, (Subject.HEAD_OF_STATE,), incumbent)
@@ -582,7 +582,7 @@ def _government_omissions(names: RowNames) -> dict[str, str]:
     """
     row, current = names.row, names.current
     head, reasons = current.government.head, {}
-    president = current.head_of_state if current.period.file.head_of_state else head
+    president = current.head_of_state if current.period.header.head_of_state else head
     for prefix, person_id in (("", head), ("president_", president)):
         person = current.period.people.get(person_id or "")
         party = person.party if person else None

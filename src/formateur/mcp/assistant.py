@@ -318,7 +318,7 @@ def _ids(situation: Situation) -> dict[str, Any]:
     procedure = situation.procedure
     return {
         "parties": {actor: situation.name(actor) for actor in (*situation.seats, *situation.blocs)},
-        "people": list(situation.period.people),
+        "people": list(situation.people),
         "offices": list(procedure.offices),
         "steps": list(procedure.elements),
     }
@@ -353,4 +353,4 @@ def _published_address(situation: Situation) -> str:
 
 def _is_latest(situation: Situation) -> bool:
     period = situation.period
-    return not period.file.until and situation.day >= period.ends
+    return not period.header.until and situation.day >= period.ends

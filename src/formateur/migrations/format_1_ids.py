@@ -80,7 +80,7 @@ def _todays_id(reference: Reference, situation: Situation, first_day: date) -> s
     if reference.kind is ReferenceKind.OFFICE:
         is_gone = name in LEADING_OFFICES and name not in procedure.offices
         return procedure.leading_office if is_gone else None
-    if name in (*situation.period.people, *situation.blocs, "vacant"):
+    if name in (*situation.people, *situation.blocs, "vacant"):
         return None
     if reference.kind in (*PEOPLE, *ANYBODY) and (person := _person(name, situation, first_day)):
         return person

@@ -170,7 +170,7 @@ def _parse_entry(
         raise SentenceError(text, "its day stands before the sentence; leave out 'date'")
     parsed = parse_sentence(text, builder.situation(), extra_keys)
     if parsed.people:
-        builder.period = replace(builder.period, people={**builder.period.people, **parsed.people})
+        builder.people = {**builder.people, **parsed.people}
     return [
         {
             "date": date_key,
@@ -209,7 +209,7 @@ def _convert_formation(document: Document) -> Document:
     own = [entry for entry in period.entries if not entry.origin]
     history = tuple(entry for entry in period.entries if entry.origin)
     used_ids = {entry.id for entry in period.entries}
-    used_ids |= {custom.id for custom in period.file.customs}
+    used_ids |= {custom.id for custom in period.header.customs}
     builder = StateBuilder(replace(period, entries=history), date.max)
     conversion, sentences = FileConversion(document), sentence_keys(document)
     earlier: list[Situation] = []  # in which the sentences so far were read
@@ -232,8 +232,10 @@ def _convert_formation(document: Document) -> Document:
         conversion.events[entry.index] = meaning
         for event in events:
             with suppress(LookupError, ValueError):  # the check afterwards names an unknown id
-                builder.insert(Entry(len(builder.entries), event, entry.day))
-    for person_id, person in builder.period.people.items():
+                builder.insert(
+                    replace(entry, index=len(builder.entries), event=event, known=entry.day)
+                )
+    for person_id, person in builder.people.items():
         if person_id not in period.people:
             conversion.people[person_id] = person
     return conversion.converted()
@@ -247,7 +249,7 @@ def _read_formation(document: Document) -> Period:
         polity, files = folder.polity(), formation_files(path.parent)
         for days in polity.ranges:
             if files.get(days.id) == path:
-                return folder.build(polity, days, folder.derive_document(polity, days, document))
+                return folder.build(polity, days, document)
     return load_unchecked(document)
 
 
@@ -370,7 +372,7 @@ class OverlayConverter:
             named |= {reference.name for reference in find_references(validate_event(data, ""))}
         # Somebody whom only another overlay has is defined too, so that the file can be passed on.
         undefined = named - self.people_on_record - {*item.overlay.renaming.people.values()}
-        for person_id, person in builder.period.people.items():
+        for person_id, person in builder.people.items():
             if person_id in undefined:
                 known.add_person(person_id, person)
                 conversion.people[person_id] = person

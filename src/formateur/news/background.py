@@ -388,7 +388,7 @@ def _formations_so_far(situation: Situation) -> Iterator[Situation]:
     for days in reversed(polity.ranges):
         if days.is_day_by_day and days.begins < current.begins:
             period = polity.period(days.id)
-            if period.file.constitution == current.file.constitution:
+            if period.header.constitution == current.header.constitution:
                 yield period.on(min(period.ends, situation.day), known=situation.day)
 
 

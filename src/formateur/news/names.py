@@ -206,10 +206,8 @@ def index_period(period: Period) -> NameIndex:
     """Return the index of the names in one period, which may be the user's own."""
     base = period.constitution.base
     places = [base.country, *base.aliases, *(chamber.name for chamber in base.chambers.values())]
-    if "" in period.documents:
-        header = dict(period.documents[""].data)
-    else:
-        header = period.file.model_dump(include={"parties", "blocs"})
+    header = dict(period.documents[""].data) if "" in period.documents else {}
+    header |= period.file.model_dump(include={"parties", "blocs"}, exclude_defaults=True)
     header["people"] = {key: person.model_dump() for key, person in period.people.items()}
     header["places"] = [place.removeprefix("the ") for place in places if place]
     return NameIndex({period.id: header})

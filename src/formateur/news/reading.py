@@ -78,7 +78,7 @@ def read_article(
     parsed = parse_text(text, language, subject.period)
     # A report of the days just after a formation is read beside it, not beside what followed.
     period = subject.period
-    period = period.extend_to(subject.day) if period.file.until else period
+    period = period.extend_to(subject.day) if period.header.until else period
     return Reading(source, period.on(subject.day), subject, parsed, language)
 
 
@@ -162,7 +162,7 @@ class Reading:
             self.brief,
             kind="read",
             title=phrase(
-                "reading-dateline", formation=period.file.title, date=format_day(self.day)
+                "reading-dateline", formation=period.header.title, date=format_day(self.day)
             ),
             sections=sections,
             sources=cite(sections),
@@ -183,7 +183,7 @@ class Reading:
     def is_record_behind(self) -> bool:
         """True if the report may tell of a ballot that the record does not have yet."""
         period, situation = self.subject.period, self.situation
-        if not situation.awaits_government and not (period.file.as_of or situation.sittings):
+        if not situation.awaits_government and not (period.header.as_of or situation.sittings):
             return self.day > period.ends + NEWS_AGE  # the formation is over
         return self.day > period.ends
 

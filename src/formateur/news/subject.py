@@ -113,7 +113,7 @@ class _SubjectFinder:
             latest = self.today + TIME_ZONE_MARGIN
         scores: dict[tuple[DayScorer, date], float] = {}
         for period, weight in weights.items():
-            margin = OPEN_MARGIN if is_given or period.file.as_of else CLOSED_MARGIN
+            margin = OPEN_MARGIN if is_given or period.header.as_of else CLOSED_MARGIN
             last_day = min(period.ends + margin, latest)
             scorer = DayScorer(self.text, self.language, period, self.day, last_day)
             prior = NAME_SCORE * weight
@@ -224,7 +224,7 @@ def _kinds(mention: Mention, formation_id: str) -> set[str]:
 
 
 def _covers_year(period: Period, year: int) -> bool:
-    is_open = bool(period.file.as_of)
+    is_open = bool(period.header.as_of)
     return period.begins.year <= year and (is_open or year <= period.ends.year)
 
 

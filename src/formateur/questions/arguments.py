@@ -180,5 +180,5 @@ def situation_of(
 
 def current_day(period: Period) -> dt.date:
     """Return today for a record that says up to when it is kept, and else its last day."""
-    is_kept = period.file.as_of and not period.file.until
+    is_kept = period.header.as_of and not period.header.until
     return today() if is_kept else period.ends

@@ -45,7 +45,7 @@ def describe_actor(actor: str, situation: Situation) -> str:
         return "everybody who keeps the custom"
     if actor in situation.blocs or actor in situation.parties:
         return situation.name_with_article(actor).split(" (")[0]
-    if actor in situation.period.people:
+    if actor in situation.people:
         return describe_person(actor, situation)
     return f"the {actor.removeprefix('the ')}"
 
@@ -164,7 +164,7 @@ def _describe_holding(holding: Holding, situation: Situation) -> str:
         )
     who = (
         describe_person(holder, situation)
-        if holder in situation.period.people
+        if holder in situation.people
         else f"somebody of {describe_actor(holder, situation)}"
         for holder in holding.in_
     )
@@ -189,7 +189,7 @@ def _describe_condition(condition: str | Fact, situation: Situation) -> str:
 
 def describe_names(names: Iterable[str], situation: Situation) -> str:
     """Join the names of parties, blocs and people by commas and *and*; other text is kept."""
-    known = {*situation.parties, *situation.blocs, *situation.period.people}
+    known = {*situation.parties, *situation.blocs, *situation.people}
     return join_list(describe_actor(name, situation) if name in known else name for name in names)
 
 
@@ -226,7 +226,7 @@ def describe_event(entry: Entry, situation: Situation) -> str:
 
 def describe_entry(entry: Entry, situation: Situation) -> str:
     """Return a recorded event as a sentence for messages, with its date and its first source."""
-    source = next(filter(None, map(situation.period.sources.get, entry.event.sources)), None)
+    source = next(iter(situation.sources_of(entry).values()), None)
     what, cited = (
         capitalize(entry.what.describe(situation)),
         source.describe() if source else "unchecked",

@@ -1,7 +1,7 @@
 """A named range of a polity's days, such as the formation ``iraq-2021``."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from datetime import date
 from functools import cached_property
 from typing import Any, ClassVar, Self
@@ -12,20 +12,24 @@ from formateur.record.model.event import (
     PUBLISHED,
     Entry,
 )
+from formateur.record.model.ranges import DayRange
 from formateur.record.model.schema import (
+    LOWER,
     OverlayFile,
     Party,
     Patron,
     PeriodFile,
     Person,
+    defined_in,
 )
 from formateur.record.model.yaml_document import Document
+from formateur.record.replay.builder import StateBuilder, replay_before
+from formateur.record.replay.checkpoints import Checkpoints
+from formateur.record.replay.snapshots import Snapshot, load_snapshot
 from formateur.record.situation import Situation
 from formateur.record.state.gaps import NO_GAP, RecordGap
 from formateur.voting.scalars import Source, parse_date
 lazy from formateur.record.polity import Polity
-
-MAX_SITUATIONS = 64  # kept for each period
 
 
 def parse_day_argument(day: date | str) -> date:
@@ -38,34 +42,39 @@ def parse_day_argument(day: date | str) -> date:
 
 @dataclass(frozen=True, eq=False)
 class Period:
-    """One of the ranges of days into which a polity's log is cut: how it opens, and its events.
+    """A named range of a polity's days, with their events. Its state comes from the whole log.
 
-    This class is internal. Most periods have only elections, seats and governments on record;
+    This class is internal. Most ranges have only elections, seats and governments on record;
     one that is followed day by day is a `Formation`, which describes the attributes.
     """
 
-    file: PeriodFile
-    constitution: Constitution = field(repr=False)
+    header: PeriodFile  # as written; without a file it has only a title, rules and dates
+    rules: Constitution = field(repr=False)  # with the chambers' sizes as written
     entries: tuple[Entry, ...] = field(repr=False)
-    sources: Mapping[str, Source] = field(repr=False)
-    people: Mapping[str, Person] = field(repr=False)
-    patrons: Mapping[str, Patron] = field(repr=False)
     documents: Mapping[str, Document] = field(default_factory=dict, repr=False)
     overlays: Mapping[str, OverlayFile] = field(default_factory=dict, repr=False)
     polity: Polity = field(repr=False, kw_only=True)
-    # Gives the situation of a day, as known on another. The builder stands above this module.
-    replay: Callable[[Period, date, date], Situation] = field(repr=False, kw_only=True)
     gap: RecordGap = field(default=NO_GAP, repr=False, kw_only=True)
+    # Those that users' files or a scenario define.
+    own_people: Mapping[str, Person] = field(default_factory=dict, repr=False, kw_only=True)
+    own_sources: Mapping[str, Source] = field(default_factory=dict, repr=False, kw_only=True)
+    # The election or count with which it begins; for the first range, also all earlier events.
+    opening_entries: tuple[Entry, ...] = field(default=(), repr=False, kw_only=True)
+    starts_afresh: bool = field(default=True, repr=False, kw_only=True)  # see ``unwatched.py``
+    # Gives simpler rules, for seats that do not fit the groups of the full ones.
+    read_outline: Callable[[], Constitution] | None = field(default=None, repr=False, kw_only=True)
+    # Gives `state_before` from a cache, as plain data.
+    read_snapshot: Callable[[], Any] | None = field(default=None, repr=False, kw_only=True)
     is_day_by_day: ClassVar[bool] = False
 
     def __repr__(self) -> str:
         overlays = f" with {', '.join(self.overlays)}" if self.overlays else ""
-        return f"<{type(self).__name__} {self.id}: {self.file.title}{overlays}>"
+        return f"<{type(self).__name__} {self.id}: {self.header.title}{overlays}>"
 
     def __eq__(self, other: object) -> bool:
-        return (
-            isinstance(other, Period) and self.file == other.file and self.entries == other.entries
-        )
+        if not isinstance(other, Period) or self.header != other.header:
+            return False
+        return (self.opening_entries, self.entries) == (other.opening_entries, other.entries)
 
     def __hash__(self) -> int:
         return hash((self.id, len(self.entries)))
@@ -73,29 +82,112 @@ class Period:
     @property
     def id(self) -> str:
         """Its id, such as ``iraq-2021``."""
-        return self.file.formation
+        return self.header.formation
+
+    def __getstate__(self) -> dict[str, Any]:
+        # Cached answers do not travel to a worker.
+        return {attribute.name: getattr(self, attribute.name) for attribute in fields(self)}
+
+    @property
+    def days(self) -> DayRange:
+        """Its range of days.
+
+        :meta private:
+        """
+        return self.polity.range_on(self.begins)
+
+    @property
+    def state_before(self) -> Snapshot:
+        """The state to which all earlier events have led, with hindsight.
+
+        :meta private:
+        """
+        kept = self.polity.snapshots
+        if self.begins not in kept:
+            data = self.read_snapshot and self.read_snapshot()
+            kept[self.begins] = load_snapshot(data, self.polity) if data else replay_before(self)
+        return kept[self.begins]
+
+    @cached_property
+    def opening(self) -> StateBuilder:
+        """The state before its own events, with hindsight; to be read, and not changed.
+
+        :meta private:
+        """
+        return StateBuilder(self, date.max)
+
+    @cached_property
+    def replay(self) -> Checkpoints:
+        """Gives the situation of one of its days, as known on another."""
+        return Checkpoints(self)
+
+    @cached_property
+    def file(self) -> PeriodFile:
+        """Its header and events, with the parties, seats and office holders of its first day."""
+        opening, parties = self.opening, {}
+        for key, party in opening.parties.items():
+            held = {group or LOWER: seats for group, seats in opening.seats[key].items() if seats}
+            seats = held if held.keys() - {LOWER} else held.get(LOWER, 0)
+            parties[key] = party.on(self.ends).model_copy(update={"seats": seats})
+        holders = {office: who for office, who in opening.state.holders.items() if who}
+        update: dict[str, Any] = {"parties": parties, "holders": holders | self.header.holders}
+        update |= {"people": opening.named_people, "sources": opening.cited}
+        return self.header.model_copy(update=update | {"election": opening.state.election_day})
+
+    @property
+    def constitution(self) -> Constitution:
+        """Its rules, with their amendments."""
+        return self.opening.constitution
+
+    @property
+    def people(self) -> Mapping[str, Person]:
+        """Those whom its first day and its events refer to, by id."""
+        return self.opening.people
+
+    @property
+    def sources(self) -> Mapping[str, Source]:
+        """Those that its first day and its events refer to, by id."""
+        return self.opening.sources
+
+    @cached_property
+    def patrons(self) -> Mapping[str, Patron]:
+        """The outside powers of its file and of the overlays, by id."""
+        return self.header.patrons | defined_in(self.overlays, "patrons")
 
     @cached_property
     def earlier(self) -> tuple[Entry, ...]:
-        """The events before its own on which its header rests, or which still hold."""
-        entries = []
-        for index, event in enumerate(self.file.earlier, start=1):
-            overlay = event.overlay if event.overlay in self.overlays else ""
-            known = event.public_day
-            # A negative index keeps its key apart from those of the history's own entries.
-            entries.append(Entry(-index, event, known, overlay or "", is_history=True))
-        return tuple(entries)
+        """The events before its own on which its first day rests, or which still hold."""
+        return self.opening.standing_entries()
+
+    @property
+    def opens_with_election(self) -> bool:
+        """True if an election is held on its first day.
+
+        :meta private:
+        """
+        days = (entry.day for entry in self.opening_entries if entry.event.kind == "election")
+        return self.begins in days
+
+    @property
+    def last_reported(self) -> date:
+        """The day by which all its events, and the amendments of its days, were public.
+
+        :meta private:
+        """
+        days = [entry.fully_known for entry in (*self.opening_entries, *self.entries)]
+        days += [rule.known or rule.from_ for rule in self.rules.amendments_on(self.ends, date.max)]
+        return max(days, default=date.min)
 
     @property
     def begins(self) -> date:
         """Its first day."""
-        return self.file.first_day
+        return self.header.first_day
 
     @cached_property
     def ends(self) -> date:
         """The last day of the record: that of the last event, or up to which sources were read."""
         days = (entry.day for entry in self.entries if not self.is_own_note(entry))
-        return self.file.until or max(self.file.as_of or self.begins, *days, self.begins)
+        return self.header.until or max(self.header.as_of or self.begins, *days, self.begins)
 
     @property
     def own_overlays(self) -> dict[str, OverlayFile]:
@@ -115,7 +207,7 @@ class Period:
     @property
     def kept_until(self) -> date:
         """The day up to which its polity's record is kept."""
-        return max(self.polity.file.as_of, self.gap.until) if self.file.until else self.ends
+        return max(self.polity.file.as_of, self.gap.until) if self.header.until else self.ends
 
     @cached_property
     def known(self) -> date:
@@ -138,10 +230,7 @@ class Period:
     @cached_property
     def known_parties(self) -> Mapping[str, Party]:
         """The parties that an event may bring in: all of the polity, and those of overlays."""
-        parties = dict(self.polity.file.parties)
-        for overlay in self.overlays.values():
-            parties |= overlay.parties
-        return parties
+        return self.polity.file.parties | defined_in(self.overlays, "parties")
 
     @property
     def known_people(self) -> Mapping[str, Person]:
@@ -151,7 +240,7 @@ class Period:
     @cached_property
     def communities(self) -> list[str]:
         """The ids of the communities to which its parties and people belong, sorted."""
-        everybody: list[Person | Party] = [*self.people.values(), *self.file.parties.values()]
+        everybody: list[Person | Party] = [*self.people.values(), *self.opening.parties.values()]
         return sorted({actor.community for actor in everybody if actor.community})
 
     @cached_property
@@ -161,9 +250,9 @@ class Period:
 
     def extend_to(self, day: date) -> Self:
         """Return a copy that lasts at least until ``day``, so that an event can be added then."""
-        ends = {"as_of": self.file.as_of, "until": self.file.until}
+        ends = {"as_of": self.header.as_of, "until": self.header.until}
         update = {key: day for key, end in ends.items() if end and end < day}
-        return replace(self, file=self.file.model_copy(update=update)) if update else self
+        return replace(self, header=self.header.model_copy(update=update)) if update else self
 
     def open_until(self, day: date) -> Self:
         """Return a copy that lasts until ``day``, with the added days as part of its ``gap``.
@@ -194,26 +283,12 @@ class Period:
         """
         day = parse_day_argument(day)
         known = parse_day_argument(known) if known else None
-        is_within = self.begins <= day <= (self.file.until or date.max)
+        is_within = self.begins <= day <= (self.header.until or date.max)
         if not is_within and self.polity.range_on(day).id != self.id:
             return self.polity.on(day, known=known)
-        if self.file.as_of and day > self.ends:  # nobody knows yet what came after
-            return replace(self._situation(self.ends, known or day), requested_day=day)
-        return self._situation(day, known or day)
-
-    def _situation(self, day: date, known: date) -> Situation:
-        """Replay the events up to a day, with a least-recently-used cache."""
-        kept = self._situations
-        situation = kept.pop((day, known), None)  # and put back as the latest
-        situation = situation or self.replay(self, day, known)
-        kept[day, known] = situation
-        if len(kept) > MAX_SITUATIONS:
-            kept.pop(next(iter(kept)), None)
-        return situation
-
-    @cached_property
-    def _situations(self) -> dict[tuple[date, date], Situation]:
-        return {}
+        if self.header.as_of and day > self.ends:  # nobody knows yet what came after
+            return replace(self.replay(self.ends, known or day), requested_day=day)
+        return self.replay(day, known or day)
 
 
 class Formation(Period):
@@ -230,7 +305,7 @@ class Formation(Period):
     entries
         All events in order, including those from the polity's history and from overlays.
     sources, people, patrons
-        Those that the header and the events refer to, by id.
+        Those that its first day and its events refer to, by id.
     documents
         The files as read, with line numbers, by `Entry.origin`.
     overlays

@@ -22,6 +22,7 @@ from formateur.record.model.polity_files import (
 )
 from formateur.record.model.ranges import DayRange
 from formateur.record.period import Formation, Period, parse_day_argument
+from formateur.record.replay.snapshots import Snapshot
 from formateur.record.situation import Situation
 from formateur.voting.scalars import Source
 
@@ -217,6 +218,14 @@ class Polity:
         for days in self.ranges:
             if days.overlaps(first, last):
                 yield self.period(days.id)
+
+    @cached_property
+    def snapshots(self) -> dict[date, Snapshot]:
+        """A cache of the state on the eve of some ranges, by their first day.
+
+        :meta private:
+        """
+        return {}
 
     @cached_property
     def _periods(self) -> dict[str, Period]:

@@ -13,6 +13,7 @@ from formateur.constitution.engine import Option, available_options
 from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.state import HeadOfGovernment, State, Track
 from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.commitments import Custom
 from formateur.record.model.event import (
     Entry,
     Subject,
@@ -21,6 +22,7 @@ from formateur.record.model.fates import Gravity
 from formateur.record.model.schema import (
     Membership,
     Party,
+    Person,
 )
 from formateur.record.state.blocs import Bloc, SeatClaim, count_members
 from formateur.record.state.chambers import UPPER, build_composition, house_ids
@@ -43,6 +45,7 @@ from formateur.record.state.situation_parts import (
 )
 from formateur.record.state.tenure import Tenure
 from formateur.voting.chamber import Composition
+from formateur.voting.scalars import Source
 lazy from formateur.record.period import Formation, Period
 lazy from formateur.record.polity import Polity
 
@@ -70,6 +73,10 @@ class Situation:
         The state of the procedure: pending steps, office holders, mandates and attempts.
     parties, blocs
         By id, with the names and members of the day.
+    people, sources
+        Those that the state and the events of this period refer to, by id.
+    customs
+        Those that the file of a followed formation has stated.
     seats
         By party id, then by group or chamber; the key is ``""`` for an undivided first chamber.
     vacant
@@ -149,6 +156,9 @@ class Situation:
     procedure: Procedure = field(repr=False)
     rulings: tuple[Amendment, ...] = field(repr=False)
     state: State = field(repr=False)
+    people: Mapping[str, Person] = field(repr=False)
+    sources: Mapping[str, Source] = field(repr=False)
+    customs: tuple[Custom, ...] = field(repr=False)
     parties: Mapping[str, Party] = field(repr=False)
     seats: Mapping[str, Mapping[str, int]] = field(repr=False)
     vacant: Mapping[str, int] = field(repr=False)
@@ -322,7 +332,7 @@ class Situation:
     @property
     def is_led_by_head_of_state(self) -> bool:
         """True if the head of state rules over the head of government."""
-        office = self.period.file.head_of_state
+        office = self.period.header.head_of_state
         if office is None or self.day < (office.leads_since or date.min):
             return False
         # "Interim Prime Minister" is the usual office, and no title of another ruler.
@@ -385,7 +395,7 @@ class Situation:
 
         :meta private:
         """
-        if self.is_past or not self.period.file.as_of or self.gap.assumed_from <= self.day:
+        if self.is_past or not self.period.header.as_of or self.gap.assumed_from <= self.day:
             return self
         period = replace(self.period, gap=replace(self.period.gap, assumed_from=self.day))
         return replace(self, period=period, gap=replace(self.gap, assumed_from=self.day))
@@ -594,11 +604,24 @@ class Situation:
             return self.blocs[actor].name
         if actor in self.parties:
             return self.parties[actor].label
-        if actor in self.period.people:
-            return self.period.people[actor].name
+        if actor in self.people:
+            return self.people[actor].name
         if actor in self.procedure.offices:
             return self.procedure.offices[actor].name
         return actor.replace("_", " ")
+
+    def sources_of(self, entry: Entry) -> dict[str, Source]:
+        """Return the sources of an event by id; as ``iraq-2021/ID`` if a later file reuses the id.
+
+        :meta private:
+        """
+        found = {}
+        for name in entry.event.all_sources:
+            key = f"{entry.formation}/{name}"
+            key = key if key in self.sources else name
+            if source := self.sources.get(key) or self.polity.sources.get(name):
+                found[key] = source
+        return found
 
     def resolve_name(self, text: str) -> str:
         """Return the id of the party, bloc or person with a name or alias; else ``text`` itself.
@@ -721,7 +744,7 @@ class Situation:
 
         :meta private:
         """
-        parties, people = self.parties_of(actors), self.period.people
+        parties, people = self.parties_of(actors), self.people
         own = {key for key, person in people.items() if person.party in parties}
         steps = steps_deciding_on(self.procedure, self.procedure.leading_office)
         for step in ("", *steps):  # a nomination need not name its step
@@ -747,7 +770,7 @@ class Situation:
 
         :meta private:
         """
-        known = self.period.people.get(person or "")
+        known = self.people.get(person or "")
         return known.party if known else None
 
     def may_lead_incoming(self, person: str | None) -> bool:
@@ -755,7 +778,7 @@ class Situation:
 
         :meta private:
         """
-        cabinet, who = self.incoming, self.period.people.get(person or "")
+        cabinet, who = self.incoming, self.people.get(person or "")
         if not cabinet.parties or who is None:
             return False
         if person == self.leader_of(cabinet):
@@ -783,7 +806,7 @@ def _government_of(situation: Situation) -> Government:
         return Government(None, None, None, acting=True, cabinet=situation.cabinet)
     state = situation.state
     last = state.heads[-1] if state.heads else HeadOfGovernment(None)
-    who = last.who if last.who in situation.period.people else None
+    who = last.who if last.who in situation.people else None
     since = last.since
     for tenure in reversed(state.heads):  # back to the first of their consecutive tenures
         if not who or tenure.who != who:

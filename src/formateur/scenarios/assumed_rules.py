@@ -46,7 +46,9 @@ def _build_reform(situation: Situation, assumption: Mapping[str, Any]) -> Data:
 def _replace_amendments(record: Period, amendments: list[Any]) -> Period:
     """Return a copy of a record whose constitution has this list of amendments."""
     raw = {**record.constitution.raw, "amendments": amendments}
-    return replace(record, constitution=Constitution(raw, Procedure.model_validate(raw)))
+    return replace(
+        record, rules=Constitution(raw, Procedure.model_validate(raw)), read_outline=None
+    )
 
 
 def assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scenario:
@@ -63,7 +65,7 @@ def assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scenar
             broken=add_broken(scenario, [rule_id]),
         )
     rules = (
-        *period.file.customs,
+        *situation.customs,
         *period.constitution.base.amendments,
         *situation.barred.values(),
         *situation.rulings,
@@ -77,10 +79,10 @@ def assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scenar
         for amendment in period.constitution.raw.get("amendments", ())
         if amendment["id"] != rule_id
     ]
-    customs = tuple(custom for custom in period.file.customs if custom.id != rule_id)
+    customs = tuple(custom for custom in situation.customs if custom.id != rule_id)
     period = replace(
         _replace_amendments(period, amendments),
-        file=period.file.model_copy(update={"customs": customs}),
+        header=period.header.model_copy(update={"customs": customs}),
         entries=tuple(entry for entry in period.entries if not _is_ruling_for(entry, rule_id)),
     )
     return replace(

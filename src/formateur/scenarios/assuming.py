@@ -174,7 +174,7 @@ def _with_parties(situation: Situation, parties: Mapping[str, Party]) -> Situati
     """Return a ``situation`` whose period also defines some new ``parties``, without seats."""
     if not parties:
         return situation
-    file = situation.period.file
-    file = file.model_copy(update={"parties": {**file.parties, **parties}})
-    extended = replace(situation, period=replace(situation.period, file=file))
+    header = situation.period.header
+    header = header.model_copy(update={"parties": {**header.parties, **parties}})
+    extended = replace(situation, period=replace(situation.period, header=header))
     return apply_events(extended, ())  # replays the period from its new header

@@ -158,7 +158,7 @@ def _rule_ids(entry: Entry) -> tuple[str | None, ...]:
 def _concerns(event: PastEvent, name: NameInText, situation: Situation) -> bool:
     """Return whether ``event`` refers to ``name``; a party and its leader stand for each other."""
     people, parties = [], []
-    if name.person and name.person in situation.period.people:
+    if name.person and name.person in situation.people:
         people.append(situation.name(name.person))
     for actor in name.actors:
         leaders = situation.parties[actor].leaders if actor in situation.parties else []

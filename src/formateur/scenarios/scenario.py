@@ -84,8 +84,10 @@ def apply_events(situation: Situation, events: Iterable[Data]) -> Situation:
     for data in events:
         event = build_event(add_event_defaults(data, used_ids), situation.day, WHAT_IF)
         entries.append(Entry(len(entries), event, situation.day, WHAT_IF))
-    sources = {**period.sources, WHAT_IF: Source(description="an assumption")}
+    sources = {**period.own_sources, WHAT_IF: Source(description="an assumption")}
     documents = {**period.documents, WHAT_IF: Document(WHAT_IF, "", {})}
-    period = replace(period, entries=sort_entries(entries), sources=sources, documents=documents)
+    period = replace(
+        period, entries=sort_entries(entries), own_sources=sources, documents=documents
+    )
     updated: Situation = period.on(situation.day)
     return updated

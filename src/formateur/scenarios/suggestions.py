@@ -241,7 +241,7 @@ def _name_at(sentence: TokenizedSentence, position: int) -> tuple[int, NameInTex
 
 def _party_of(person: str, situation: Situation) -> str | None:
     """Return the party that a ``person`` belongs to on the day, if the record says."""
-    party = situation.period.people[person].party
+    party = situation.people[person].party
     return party if party in situation.parties else None
 
 

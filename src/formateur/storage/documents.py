@@ -9,7 +9,6 @@ from formateur.constitution.constitution import Constitution
 from formateur.constitution.step_text import country_label
 from formateur.errors import Problem, RecordError
 from formateur.formatting import with_article
-from formateur.record.derived.opening import history_within
 from formateur.record.model.event import entries_of, sort_entries
 from formateur.record.model.polity_files import PolityFile
 from formateur.record.model.ranges import DayRange
@@ -17,7 +16,6 @@ from formateur.record.model.schema import PeriodFile
 from formateur.record.model.yaml_document import Document
 from formateur.record.period import Formation, Period
 from formateur.record.polity import Polity
-from formateur.record.replay.builder import replay_period
 from formateur.storage.formats.versions import check_format
 from formateur.voting.scalars import FrozenModel
 
@@ -44,24 +42,24 @@ def build_formation(
 
 
 def assemble_period(
-    file: PeriodFile,
-    constitution: Constitution,
+    header: PeriodFile,
+    rules: Constitution,
     document: Document | None,
     polity: Polity,
     days: DayRange,
 ) -> Period:
     """Construct the period of a polity's range, with the events of its file and the history."""
+    entries, opening = entries_of(header.events, header.sources, formation=days.id), []
+    for entry in polity.history:
+        is_before_record = days == polity.ranges[0] and entry.day < days.begins
+        if is_before_record or days.opens_with(entry):
+            opening.append(entry)
+        elif entry.day in days:
+            entries.append(entry)
     kind = Formation if days.is_day_by_day else Period
+    documents = {"": document} if document else {}
     return kind(
-        file,
-        constitution,
-        sort_entries([*entries_of(file.events, file.sources), *history_within(polity, days)]),
-        file.sources,
-        file.people,
-        file.patrons,
-        {"": document} if document else {},
-        polity=polity,
-        replay=replay_period,
+        header, rules, sort_entries(entries), documents, polity=polity, opening_entries=(*opening,)
     )
 
 

@@ -251,7 +251,7 @@ def _history_problems(polity: Polity, document: Document) -> Iterator[Problem]:
 
 def _stray_elections(period: Period) -> Iterator[Problem]:
     """Yield each election of a chamber in a formation's file, where no table would find it."""
-    for index, event in enumerate(period.file.events):
+    for index, event in enumerate(period.header.events):
         if isinstance(event.what, Election) and not event.what.presidential:
             message = f"an election belongs to the polity's history; move it to {HISTORY_FILE}"
             yield period.documents[""].problem(("events", index, event.kind), message, key=True)
@@ -259,7 +259,7 @@ def _stray_elections(period: Period) -> Iterator[Problem]:
 
 def _source_problems(polity: Polity, period: Period) -> Iterator[Problem]:
     """Yield the sources of a formation's file whose id means another source in the history."""
-    for name, source in period.file.sources.items():
+    for name, source in period.header.sources.items():
         if period.is_day_by_day and polity.sources.get(name, source) != source:
             message = (
                 f"{HISTORY_FILE} has another source of this id; rename one, or make them alike"

@@ -1,18 +1,16 @@
 """Read a polity's folder, and build the period of each of its ranges of days.
 
-A range's header is derived from the period before it (``record/derived/opening.py``). For the
-library the result is cached, so a command reads one polity and builds one range.
+For the library, the state on the eve of each range is cached. So a command reads the file of one
+formation at most, and replays only its events.
 """
 
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache, cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Any
-
-from pydantic import ValidationError
 
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.outline import Outline, expand_outline
@@ -29,23 +27,15 @@ from formateur.record.catalog.library import (
     formation_files,
     published_files,
 )
-from formateur.record.derived.election_counts import not_called_at_opening
-from formateur.record.derived.opening import (
-    Data,
-    complete_header,
-    header_of,
-    leader_header,
-    opening_situation,
-)
-from formateur.record.model.event import HISTORY, Event, entries_of, sort_entries
+from formateur.record.model.event import HISTORY, entries_of, sort_entries
 from formateur.record.model.polity_files import HistoryFile, PolityFile
 from formateur.record.model.ranges import ONE_DAY, DayRange, cut_into_ranges
-from formateur.record.model.schema import Party, PeriodFile, split_of
+from formateur.record.model.schema import PeriodFile
 from formateur.record.model.yaml_document import Document
 from formateur.record.period import Period
 from formateur.record.polity import Polity
-from formateur.record.replay.builder import replay_period
-from formateur.record.state.chambers import UPPER, chamber_sizes, describe_ungrouped_seats
+from formateur.record.replay.builder import replay_before
+from formateur.record.replay.snapshots import dump_snapshot
 from formateur.storage.documents import (
     assemble_period,
     validate_file,
@@ -103,7 +93,7 @@ class PolityFolder:
             DayRange(name, parse_date(begins), until and parse_date(until), is_day_by_day=True)
             for name, begins, until in self._cached("ranges", self._formation_dates)
         ]
-        reforms = map(parse_date, self._cached("reforms", self._reform_dates))
+        reforms = map(parse_date, self._reforms)
         ranges = cut_into_ranges(file, entries, followed, constitution_files(self.path), reforms)
         return Polity(file, entries, history.sources, ranges, read_period=self)
 
@@ -137,6 +127,10 @@ class PolityFolder:
                 remedy = f"name a full constitution that is ({full}), or {remedy}"
             return f"no outline is in force on {days.begins}; {remedy}"
         return None
+
+    @cached_property
+    def _reforms(self) -> list[str]:
+        return list(self._cached("reforms", self._reform_dates))
 
     def _reform_dates(self) -> list[str]:
         """Return the days on which a constitution or an outline begins or ceases to apply."""
@@ -200,128 +194,122 @@ class PolityFolder:
                     return outline
         return Outline(outline=polity.id)
 
-    def _choose_constitution(self, polity: Polity, days: DayRange, header: Data) -> str:
-        """Return the id of the latest earlier constitution that can seat the header's parties.
-
-        If there is none, the polity's id stands for its outline.
-        """
-        if polity.has_only_leader(days.begins):
-            return polity.id
-        parties = [Party.model_validate(party) for party in header["parties"].values()]
-        for name in reversed(constitution_files(self.path)):
-            if self.full_constitution(name).base.is_in_force(days.begins):
-                procedure = self.full_constitution(name).on(days.begins)
-                faults = (
-                    describe_ungrouped_seats(procedure, party, split_of(party.seats))
-                    for party in parties
-                )
-                return polity.id if any(faults) else name
+    def _rules_id(self, polity: Polity, day: date) -> str:
+        """Return the id of the latest constitution in force, or the polity's for its outline."""
+        if not polity.has_only_leader(day):
+            for name in reversed(constitution_files(self.path)):
+                if self.full_constitution(name).base.is_in_force(day):
+                    return name
         return polity.id
 
-    def _constitution(
-        self, polity: Polity, days: DayRange, header: Mapping[str, Any]
-    ) -> Constitution:
-        """Return the constitution that a header names, its chambers as large as their seats."""
-        if header["constitution"] != polity.id:
-            constitution = self.full_constitution(header["constitution"])
-        else:
-            raw = expand_outline(
-                self.outline(polity, days.begins),
-                country=polity.file.former_name_on(days.begins) or polity.name,
-                chambers=polity.file.chambers,
-                office=polity.file.head_of_government.title_on(days.begins),
-            )
-            constitution = _outlined_constitution(json.dumps(raw))
-        if days.is_day_by_day and header["constitution"] != polity.id:
-            return constitution
-        seats = [split_of(party.get("seats", 0)) for party in header["parties"].values()]
-        seats.append(split_of(header.get("vacant", 0)))
-        procedure = constitution.on(days.begins)
-        results = [
-            item for item in header.get("earlier", ()) if item.keys() & {"election", "count"}
-        ]
-        earlier = map(Event.model_validate, results)
-        seats.append(not_called_at_opening(earlier, days.begins, procedure))
-        sizes = {
-            **chamber_sizes(procedure, seats),
-            UPPER: sum(split.get(UPPER, 0) for split in seats),
-        }
-        return constitution.resized(sizes, days.begins)
+    def _rules(self, polity: Polity, day: date, name: str) -> Constitution:
+        """Return the constitution with an id, or the polity's outline of a day."""
+        if name != polity.id:
+            return self.full_constitution(name)
+        raw = expand_outline(
+            self.outline(polity, day),
+            country=polity.file.former_name_on(day) or polity.name,
+            chambers=polity.file.chambers,
+            office=polity.file.head_of_government.title_on(day),
+        )
+        return _outlined_constitution(json.dumps(raw))
 
     # --- periods
 
     def __call__(self, polity: Polity, days: DayRange) -> Period:
         """Build the period of one of the polity's ranges."""
-        document = self._cached_document(days.id, partial(self.derive_document, polity, days))
+        document = None
+        if days.is_day_by_day:
+            document = self._cached_document(days.id, partial(self._read_formation, polity, days))
         return self.build(polity, days, document)
 
-    def build(self, polity: Polity, days: DayRange, document: Document) -> Period:
-        """Build the period of a range from the result of `derive_document`."""
-        file = validate_file(document, PeriodFile, "formation")
-        constitution = self._constitution(polity, days, document.data)
-        period = assemble_period(file, constitution, document, polity, days)
-        return replace(period, documents={"": document, HISTORY: self.document(HISTORY_FILE)})
-
-    def _own_document(self, days: DayRange) -> Document:
-        """Return the file that follows a range, which is empty if there is none."""
-        if not days.is_day_by_day:
-            return replace(self.document(HISTORY_FILE), data={}, key_places={}, value_places={})
-        if days.id in self._dated_files:
-            return self._dated_files.pop(days.id)
-        return self._read(formation_files(self.path)[days.id].name)
-
-    def derive_document(
-        self, polity: Polity, days: DayRange, document: Document | None = None
-    ) -> Document:
-        """Return a range as a self-contained document: its header, and the events of its file.
-
-        ``document`` is read in place of that file.
-        """
-        document = document or upgrade(self._own_document(days))
-        index = polity.ranges.index(days)
-        previous = (
-            polity.period(polity.ranges[index - 1].id) if index else self._empty_period(polity)
+    def build(self, polity: Polity, days: DayRange, document: Document | None) -> Period:
+        """Build the period of a range; the ``document`` of a formation is its file."""
+        history = self.document(HISTORY_FILE)
+        document = document or replace(history, data={}, key_places={}, value_places={})
+        header = self._header(polity, days, document)
+        rules = self._rules(polity, days.begins, header.constitution)
+        period = assemble_period(header, rules, document, polity, days)
+        has_outline = not days.is_day_by_day and header.constitution != polity.id
+        period = replace(
+            period,
+            documents={"": document, HISTORY: history},
+            starts_afresh=self._starts_afresh(period, days),
+            read_outline=partial(self._rules, polity, days.begins, polity.id)
+            if has_outline
+            else None,
         )
+        return replace(period, read_snapshot=partial(self._snapshot, period))
+
+    def _snapshot(self, period: Period) -> Any:
+        """Return the state on the eve of a ``period``; an error in an earlier file is raised."""
+        polity = period.polity
         try:
-            situation = opening_situation(polity, days, previous)
-        except ValidationError:  # a ruling sets something that is no rule; its check says where
+            return self._cached(
+                f"{period.id}.eve", lambda: dump_snapshot(replay_before(period), polity)
+            )
+        except LookupError, ValueError:  # its check says what is wrong, and where
             from formateur.storage.checks.validation import raise_on_errors, record_problems
 
-            raise_on_errors(record_problems(previous))
+            raise_on_errors(record_problems(polity.period_on(period.begins - ONE_DAY)))
             raise
-        is_new_chamber = situation.state.election_day == days.begins
-        header = header_of(situation, with_commitments=not (is_new_chamber or days.is_day_by_day))
-        if index and polity.has_only_leader(days.begins) and previous.is_day_by_day:
-            header = leader_header(situation)
-        header = complete_header(polity, days, header, document.data)
-        if not days.is_day_by_day:
-            header["title"] = capitalize(polity.name)
-            header["constitution"] = self._choose_constitution(polity, days, header)
-            if header["constitution"] == polity.id:  # an outline has no groups
-                for party in header["parties"].values():
-                    party.pop("group", None)
-        procedure = self._constitution(polity, days, header).on(days.begins)
-        if situation.government.head and procedure.leading_office:
-            head = {procedure.leading_office: situation.government.head}
-            header["holders"] = {**head, **header.get("holders", {})}
-        derived = replace(document, data=header)
-        if days.is_day_by_day:  # now, since the cache keeps too few line numbers for the errors
-            validate_file(derived, PeriodFile, "formation")
-        return derived
 
-    def _empty_period(self, polity: Polity) -> Period:
-        """Return an empty period, from which the first range is derived."""
-        days = DayRange(polity.id, min([polity.begins, *(entry.day for entry in polity.history)]))
-        header = {
-            "formation": polity.id,
-            "title": polity.name,
-            "constitution": polity.id,
-            "begins": days.begins,
-            "parties": {},
-        }
-        constitution = self._constitution(polity, replace(days, begins=polity.begins), header)
-        file = PeriodFile.model_validate(header)
-        return Period(file, constitution, (), {}, {}, {}, polity=polity, replay=replay_period)
+    def _starts_afresh(self, period: Period, days: DayRange) -> bool:
+        """Return whether a range differs from the one before in its coverage or its rules.
+
+        Outside the followed days, each election counts as such a change.
+        """
+        polity, eve = period.polity, days.begins - ONE_DAY
+        if eve < polity.begins or polity.range_on(eve).is_day_by_day != days.is_day_by_day:
+            return True
+        if days.is_day_by_day:
+            return polity.period_on(eve).header.constitution != period.header.constitution
+        if polity.has_only_leader(eve) != polity.has_only_leader(days.begins):
+            return True
+        return period.opens_with_election or str(days.begins) in self._reforms
+
+    def _read_formation(self, polity: Polity, days: DayRange) -> Document:
+        document = self._dated_files.pop(days.id, None)
+        document = upgrade(document or self._read(formation_files(self.path)[days.id].name))
+        self._header(polity, days, document)  # now: the cache has too few line numbers for errors
+        return document
+
+    def _header(self, polity: Polity, days: DayRange, document: Document) -> PeriodFile:
+        """Return the header of a range: what its file says, with the polity's names for its ids."""
+        data: dict[str, Any] = {"formation": days.id, "note": polity.file.note}
+        if not days.is_day_by_day:
+            data |= {"title": capitalize(polity.name)}
+            data |= {"constitution": self._rules_id(polity, days.begins)}
+        data = {"head_of_state": polity.file.head_of_state, **data, **document.data}
+        as_of = data.get("as_of", max(polity.file.as_of, days.begins))
+        data |= {"begins": days.begins, "until": days.until, "as_of": None if days.until else as_of}
+        parties, people = data.get("parties") or {}, data.get("people") or {}
+        data |= {"parties": _each(parties, partial(_party_name, polity, days))}
+        data |= {"people": _each(people, partial(_person_data, polity))}
+        data = {key: value for key, value in data.items() if value or key == "parties"}
+        return validate_file(replace(document, data=data), PeriodFile, "formation")
+
+
+def _each(section: Any, recorded: Callable[[str], dict[str, Any]]) -> Any:
+    """Return a header's ``section`` with what is ``recorded`` on each id; a malformed one as is."""
+    if not isinstance(section, dict):
+        return section
+    completed = {}
+    for key, item in section.items():
+        completed[key] = recorded(key) | (item or {}) if isinstance(item or {}, dict) else item
+    return completed
+
+
+def _party_name(polity: Polity, days: DayRange, key: str) -> dict[str, Any]:
+    party = polity.file.parties.get(key)
+    if party is None and days.begins > polity.begins:  # an earlier event may have founded it
+        party = polity.on(days.begins - ONE_DAY, known=date.max).parties.get(key)
+    return {"name": party.name} if party else {}
+
+
+def _person_data(polity: Polity, key: str) -> dict[str, Any]:
+    person = polity.file.people.get(key)
+    return person.model_dump(mode="json", exclude_defaults=True) if person else {}
 
 
 @lru_cache(maxsize=16)

@@ -50,9 +50,9 @@ def match_bloc_of_leaders(sentence: TokenizedSentence, position: int) -> Iterato
     """Match people, as in "sides with Amiri and Maliki"; the value is the bloc that they are in."""
     situation = sentence.situation
     for end, people in sentence.match_slot("people", position):
-        if not set(people) <= situation.period.people.keys():
+        if not set(people) <= situation.people.keys():
             continue
-        parties = {situation.period.people[person].party for person in people}
+        parties = {situation.people[person].party for person in people}
         around = [key for key, bloc in situation.blocs.items() if parties <= bloc.members.keys()]
         if around:
             yield end, max(around, key=situation.bloc_seats)

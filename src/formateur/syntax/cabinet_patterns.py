@@ -108,7 +108,7 @@ def _interpret_cabinet_entry(sentence: TokenizedSentence, slots: Data) -> Interp
 def _excludes_head(sentence: TokenizedSentence, slots: Data) -> bool:
     """Return whether the head of government's party is known, and not among the parties named."""
     situation = sentence.situation
-    head = situation.period.people.get(situation.government.head or "")
+    head = situation.people.get(situation.government.head or "")
     return bool(head and head.party and head.party not in situation.parties_of(slots["parties"]))
 
 
@@ -121,7 +121,7 @@ def _excludes_head(sentence: TokenizedSentence, slots: Data) -> bool:
 def _interpret_change_of_sides(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for parties that go over to a head of government or to a candidate."""
     situation, person = sentence.situation, slots["who"]
-    if person not in situation.period.people:
+    if person not in situation.people:
         return
     if not situation.awaits_government and person == situation.government.head:
         yield {"cabinet": {"parties": slots["parties"], "do": "join"}}
@@ -273,7 +273,7 @@ def _interpret_support_withdrawal(sentence: TokenizedSentence, slots: Data) -> I
 )
 def _interpret_minister_exit(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for ministers who resign or are dismissed, if they hold no other office."""
-    if slots.pop("untitled", None) and slots["who"] not in sentence.situation.period.people:
+    if slots.pop("untitled", None) and slots["who"] not in sentence.situation.people:
         return  # an unknown name may as well be a party
     listed = slots.pop("ministers", [{}])  # without a list, the other slots describe one minister
     ministers = [{**minister, **slots} for minister in listed]
@@ -339,7 +339,7 @@ def _resignations_from(offices: list[str], situation: Situation) -> Interpretati
     for office in offices:
         if office == situation.procedure.leading_office and deciding_steps:
             yield {"act": {"step": deciding_steps[0], "choice": "resigns"}}
-        elif (holders.get(office) or "") in situation.period.people:
+        elif (holders.get(office) or "") in situation.people:
             yield {"resigns": {"who": holders[office], "offices": {office: "vacant"}}}
         else:
             yield {"office": {office: "vacant"}}
@@ -382,7 +382,7 @@ def _describe_missing_holder(sentence: TokenizedSentence, slots: Data) -> str:
     if office == situation.procedure.leading_office and situation.government.since:
         actual += f", since {format_date(situation.government.since)}"
         if (entry := situation.basis.get(Subject.GOVERNMENT)) and entry.event.sources:
-            actual += f" ({situation.period.sources[entry.event.sources[0]].describe()})"
+            actual += f" ({next(iter(situation.sources_of(entry).values())).describe()})"
     name = person_name(slots["who"], sentence)
     advice = f"of a minister say '{name} resigns as minister'"
     return f"{name} holds no such office on record: {actual}; {advice}"

@@ -209,11 +209,11 @@ def infer_office(people: Iterable[str], situation: Situation) -> Data:
 
 def _are_barred_by_custom(people: Iterable[str], office: str | None, situation: Situation) -> bool:
     """Return whether a custom reserves ``office`` for a community that ``people`` are not of."""
-    known, communities = situation.period.people, set()
+    known, communities = situation.people, set()
     for person in filter(None, map(known.get, people)):
         party = situation.parties.get(person.party or "")
         communities.add(person.community or (party.community if party else None))
-    for custom in situation.period.file.customs:
+    for custom in situation.customs:
         reserved = custom.custom.community if isinstance(custom.custom, Holding) else None
         if reserved and custom.office == office:
             return bool(communities) and communities.isdisjoint({reserved, None})

@@ -279,7 +279,7 @@ def match_actor(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
         sentence.match_slot("known_person", start) for start in starts
     ):
         noun = sentence.skip_fillers(end)
-        party = sentence.situation.period.people[person_id].party
+        party = sentence.situation.people[person_id].party
         if party and (_is_following(sentence, end) or sentence.words[noun] in ("party", "bloc")):
             yield noun + 1, party
     if sentence.leaders_stand_in:
@@ -401,7 +401,7 @@ def match_signers(sentence: TokenizedSentence, position: int) -> Iterator[Match]
 
 def person_name(person_id: str, sentence: TokenizedSentence) -> str:
     """Return the name of a person who is on record or was newly introduced by the sentence."""
-    return {**sentence.situation.period.people, **(sentence.new_people or {})}[person_id].name
+    return {**sentence.situation.people, **(sentence.new_people or {})}[person_id].name
 
 
 def name_with_party(person: Person, situation: Situation) -> str:
@@ -474,7 +474,7 @@ def _match_new_person(sentence: TokenizedSentence, position: int) -> Iterator[Ma
     # "Marcos Jr" resembles "Marcos", but is somebody else.
     is_child = GENERATIONAL_SUFFIX.fullmatch(words[-1]) and words not in people
     if not is_child:
-        known_id = find_person(name, situation.period.people) if len(words) > 1 else None
+        known_id = find_person(name, situation.people) if len(words) > 1 else None
         if sentence.lenient and known_id:
             yield end, known_id
             return
@@ -575,7 +575,7 @@ def match_office(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
 def match_any_office(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match an office; or else the head of state's title, with the value `HEAD_OF_STATE`."""
     situation = sentence.situation
-    offices, ruler = sentence.match_slot("office", position), situation.period.file.head_of_state
+    offices, ruler = sentence.match_slot("office", position), situation.period.header.head_of_state
     if offices or ruler is None:
         return offices
     title = f"{OFFICE_PREFIX} ({escape_pattern(ruler.title)} | head of state) [of {{:country}}]"
@@ -615,7 +615,7 @@ def match_government_qualifier(sentence: TokenizedSentence, position: int) -> It
         heads += [person for _, person in sentence.match_slot("person", 0)]
         heads += [situation.formateur, *situation.nominees_in_question()]
     for person in heads:
-        if known := situation.period.people.get(person or ""):
+        if known := situation.people.get(person or ""):
             cabinet_parties.add(known.party or "")
     matches = sentence.match("{:country} | {:head} [led] | {of:actors} [led]", position)
     return [

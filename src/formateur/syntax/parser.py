@@ -166,10 +166,8 @@ def add_people(situation: Situation, people: Mapping[str, Person]) -> Situation:
     """Return a copy of a situation whose record also contains these people, given by id."""
     if not people:
         return situation
-    return replace(
-        situation,
-        period=replace(situation.period, people={**situation.period.people, **people}),
-    )
+    period = replace(situation.period, own_people={**situation.period.own_people, **people})
+    return replace(situation, period=period, people={**situation.people, **people})
 
 
 def build_event(data: Data, day: date, source: str = "placeholder") -> Event:
@@ -465,7 +463,7 @@ def _parse_prefix(text: str, situation: Situation) -> tuple[TokenizedSentence, l
         if pattern.required_stems or has_number:  # a list of results accepts any name
             sentence.match(pattern.patterns, 0)
     actors = [*map(situation.name, (*situation.parties, *situation.blocs))]
-    people = [person.name for person in situation.period.people.values()]
+    people = [person.name for person in situation.people.values()]
     names_by_slot = {
         "actor": actors,
         "speakers": actors,

@@ -72,7 +72,7 @@ def interpret_nomination(sentence: TokenizedSentence, slots: Data) -> Interpreta
 def interpret_candidate_withdrawal(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a candidate withdrawing."""
     candidate = slots["candidate"]
-    if candidate not in sentence.situation.period.people:
+    if candidate not in sentence.situation.people:
         return
     track = sentence.situation.track
     if track and track.nominee == candidate and sentence.may_skip_steps:  # so the mandate ends too
@@ -505,7 +505,7 @@ def interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Inter
         return
     if track is None or step is None:
         raise ModelError(f"nobody holds a mandate: {describe_procedure_state(situation)}")
-    person = situation.period.people.get(holder or "")
+    person = situation.people.get(holder or "")
     party = person.party if person else None
     if "party" in slots and slots.pop("party") not in (holder, party):
         return
@@ -530,7 +530,7 @@ def _end_informal_mandate(act: Act, slots: Data, situation: Situation) -> Interp
     """Yield the outcome in ``slots`` of the mandate that ``act`` gave by no step."""
     if "days" in slots:
         raise ModelError("the mandate has no last day on record; say 'is extended until' a day")
-    holder = situation.period.people.get(act.whom or "")
+    holder = situation.people.get(act.whom or "")
     if slots.pop("party", act.whom) in (act.whom, holder and holder.party):
         yield {"act": {"role": act.role, "whom": act.whom, **slots}}
 

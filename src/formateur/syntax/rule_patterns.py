@@ -320,6 +320,6 @@ def describe_revocable_rules(situation: Situation) -> dict[str, str]:
     }
     descriptions |= {
         custom.id: f"the {fill_template(custom.obstacle_template, custom, situation)}"
-        for custom in situation.period.file.customs
+        for custom in situation.customs
     }
     return descriptions

@@ -313,7 +313,7 @@ def match_authority(sentence: TokenizedSentence, position: int) -> Iterator[Matc
         name_end for end in ends for name_end in _name_ends(sentence, sentence.skip_fillers(end))
     }
     for end, person_id in sentence.match_slot("person", position):  # "Macron appoints"
-        person = {**situation.period.people, **(sentence.new_people or {})}[person_id]
+        person = {**situation.people, **(sentence.new_people or {})}[person_id]
         if not person.party or person_id in (*situation.state.holders.values(), "president"):
             ends.add(end)
     ends |= sentence.match_ends("{:parliament}", position)

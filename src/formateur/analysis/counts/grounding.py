@@ -377,7 +377,7 @@ class _Grounding:
         party = party_of(situation, person) or ""
         if not holding.community:
             return person in holding.in_ or party in self._parties(holding.in_)
-        named = situation.period.people.get(person) if isinstance(person, str) else None
+        named = situation.people.get(person) if isinstance(person, str) else None
         definition = situation.parties.get(party)
         community = (named and named.community) or (definition and definition.community)
         return community in (None, holding.community)

@@ -214,7 +214,7 @@ def find_customs(situation: Situation) -> OfficeCustoms | None:
         offices |= {procedure.leading_office, *(procedure.steps[name].fills for name in principal)}
     customs = tuple(
         custom.id
-        for custom in situation.period.file.customs
+        for custom in situation.customs
         if custom.office and custom.office in offices and custom.level >= Firmness.PLEDGE
         if (custom.since or situation.day) <= situation.day
     )

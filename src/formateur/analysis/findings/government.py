@@ -199,7 +199,7 @@ def find_last_count(stability: Stability) -> LastCount | None:
 
 
 def _find_ruler(situation: Situation) -> Ruler | None:
-    office, person = situation.period.file.head_of_state, situation.head_of_state
+    office, person = situation.period.header.head_of_state, situation.head_of_state
     if office is None or not situation.is_led_by_head_of_state:
         return None
     if person and person == situation.government.head:

@@ -101,7 +101,7 @@ def _departures(situation: Situation) -> Iterator[Entry]:
 
 def _has_left_state(entry: Entry, situation: Situation) -> bool:
     """Return whether a user's ``entry`` has the head of state resign, and none has followed."""
-    event, office = entry.what, situation.period.file.head_of_state
+    event, office = entry.what, situation.period.header.head_of_state
     if not (isinstance(event, events.Resignation) and entry.is_own and office):
         return False
     return event.title == office.title and situation.head_of_state is None

@@ -31,7 +31,7 @@ class Strength(NamedTuple):
 
 def strength_of(pledge: Commitment, entry: Entry, situation: Situation) -> Strength:
     """Judge a ``pledge`` by its latest ``entry``. A party need not say that it backs its own."""
-    sources = filter(None, map(situation.period.sources.get, entry.event.sources))
+    sources = situation.sources_of(entry).values()
     published = max((source.date or entry.day for source in sources), default=entry.day)
     said, election = min(published, entry.day), situation.state.election_day or date.min
     if is_for_own_candidate(pledge, situation):

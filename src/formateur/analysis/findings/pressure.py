@@ -47,7 +47,7 @@ def find_patron_aims(situation: Situation) -> tuple[PatronAim, ...]:
 
 def aim_of(patron: str, claim: Leverage, situation: Situation) -> PatronAim:
     """Return a claim of `known_pressure` without anything that became public after the day."""
-    sources = situation.period.sources
+    sources = situation.sources
     timely = [name for name in claim.sources if (sources[name].date or date.max) <= situation.known]
     outcome = claim.outcome_on(situation.day)
     return PatronAim(

@@ -148,9 +148,7 @@ def _eligible(situation: Situation, office: str, people: Iterable[str]) -> tuple
 
 def is_still_eligible(situation: Situation, office: str | None, person: str) -> bool:
     """True if somebody is not barred, withdrawn, or voted on as often as the law allows."""
-    return (
-        person in situation.period.people and situation.disqualifying_entry(person, office) is None
-    )
+    return person in situation.people and situation.disqualifying_entry(person, office) is None
 
 
 def _is_vote_for_office(procedure: Procedure, step: str, office: str | None) -> bool:

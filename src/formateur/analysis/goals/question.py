@@ -314,7 +314,7 @@ class Question:
         offices = [subject.office] if subject.office else list(self.candidates)
         for office in offices:
             for name in named:
-                if name not in situation.period.people:  # a party, say, which cannot drop out
+                if name not in situation.people:  # a party, say, which cannot drop out
                     return False
                 if counts_holder and name == situation.state.holders.get(office):
                     return False
@@ -438,8 +438,8 @@ def build_question(
     goal = parse_goal(situation, goal)
     if goal.decision:
         return next(iter(decision_questions(situation, goal.decision, level=level)), None)
-    if isinstance(under, str) and under not in situation.period.people:
-        raise UnknownNameError("person", under, situation.period.people)
+    if isinstance(under, str) and under not in situation.people:
+        raise UnknownNameError("person", under, situation.people)
     day, procedure, votes, leading = _pending_votes(situation, goal)
     if not votes:
         return None
@@ -534,7 +534,7 @@ def _commitments_in_force(situation: Situation, day: date, level: Firmness) -> l
     on_record = (active.commitment for active in situation.commitments.values())
     in_force = (
         commitment
-        for commitment in (*situation.period.file.customs, *on_record)
+        for commitment in (*situation.customs, *on_record)
         if commitment.level >= level and (commitment.until or day) >= day
     )
     return sorted(in_force, key=lambda commitment: commitment.id)

@@ -19,7 +19,7 @@ def known_pressure(situation: Situation) -> Iterator[tuple[str, Leverage]]:
         for claim in patron.leverage:
             published = earliest_source_date(claim.sources, period.sources) or date.max
             is_known = published <= situation.known and (claim.since or day) <= day
-            exists = claim.over in {*situation.blocs, *situation.parties, *situation.period.people}
+            exists = claim.over in {*situation.blocs, *situation.parties, *situation.people}
             if is_known and exists and claim.kind != "aligned" and claim.confidence != "low":
                 yield name, claim
 

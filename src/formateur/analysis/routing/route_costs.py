@@ -35,9 +35,9 @@ from formateur.analysis.integer_program import Expression, linear_sum
 from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.program.solver import ready_parties
 from formateur.errors import ModelError
-from formateur.record.derived.party_sizes import is_joint_group
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.model.commitments import Custom, NeverWith, StaysAway
+from formateur.record.replay.lapses import is_joint_group
 from formateur.record.situation import Situation
 from formateur.voting.tally import Action
 
@@ -144,7 +144,7 @@ def spectrum(situation: Situation) -> dict[str, float]:
     """
     seats = situation.composition().parties
     order = [
-        party for party in situation.parties_of(situation.period.file.seating) if party in seats
+        party for party in situation.parties_of(situation.period.header.seating) if party in seats
     ]
     if not order:
         positions = (

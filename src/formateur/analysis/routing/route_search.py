@@ -45,7 +45,7 @@ from formateur.analysis.routing.route_costs import Pricing, RouteCosts
 from formateur.analysis.routing.routes import CostBound, Route, least_cost, routes_under
 from formateur.errors import UnknownNameError
 from formateur.record.derived.bargaining import ruptures_among
-from formateur.record.derived.party_sizes import is_joint_group
+from formateur.record.replay.lapses import is_joint_group
 from formateur.voting.tally import Action
 
 LISTED = 10  # routes, among which every named candidate has one

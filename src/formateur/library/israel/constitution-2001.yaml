@@ -258,8 +258,8 @@ ends:
   chair_filled: {end: office filled}
   in_office: {end: government, survives: [no_confidence]}
   # The house sits on until the next one meets, but nobody is charged any more.
-  dissolved: {end: dissolution, election_within: 90 days, next_chamber: results, cite: s. 11}
-  dissolved_by_law: {end: dissolution, election_within: 5 months, next_chamber: results, cite: "Basic Law: The Knesset, ss 34 and 35"}
+  dissolved: {end: dissolution, election_within: 90 days, next_chamber: [results, speaker], cite: s. 11}
+  dissolved_by_law: {end: dissolution, election_within: 5 months, next_chamber: [results, speaker], cite: "Basic Law: The Knesset, ss 34 and 35"}
 amendments:
   - id: constructive-2015
     from: 2015-03-31   # the first day of the 20th Knesset; the year of the law was read, this day is unchecked

@@ -136,7 +136,7 @@ def rounds_of_talks(situation: Situation) -> list[Round]:
             beside = [old for old in rounds if _is_second_track(old, new, situation)]
             rounds = beside + _add_round([old for old in rounds if old not in beside], new)
     rounds = [_without_withdrawn_leader(item, situation) for item in rounds]
-    elected = situation.period.people.get(situation.head_elect or "")
+    elected = situation.people.get(situation.head_elect or "")
     if elected and elected.party:
         rounds = [item for item in rounds if elected.party in item.parties]  # rivals have lost
     if not situation.incoming.parties:  # an agreement has lapsed

@@ -162,7 +162,7 @@ def _last_count(situation: Situation) -> Event | None:
     if isinstance(entry.what, Election | SeatsHeld):
         return entry.event if entry.overlay in situation.period.overlays else None
     # Moving a few seats makes the others no newer.
-    events = [*situation.period.file.earlier, *(item.event for item in situation.valid_entries)]
+    events = [entry.event for entry in (*situation.period.earlier, *situation.valid_entries)]
     lists = (event for event in reversed(events) if isinstance(event.what, Election | SeatsHeld))
     return next(
         (event for event in lists if Subject.SEATS in event.what.subjects_on(situation.day)), None

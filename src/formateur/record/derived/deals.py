@@ -33,7 +33,7 @@ def _governments(situation: Situation) -> Iterator[tuple[Entry, GovernmentChange
 
 def ministry_custom(situation: Situation) -> Custom | None:
     """Return the latest custom on how the ministries are shared, if one is known by a day."""
-    for custom in reversed(situation.period.file.customs):
+    for custom in reversed(situation.customs):
         if custom.office is None and (custom.since or situation.day) <= situation.day:
             return custom
     return None

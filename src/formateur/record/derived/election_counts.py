@@ -1,12 +1,10 @@
 """The elections of a log, each with the figures of its latest count."""
 
 from collections.abc import Iterable
-from datetime import date
 from typing import Any, NamedTuple
 
-from formateur.constitution.procedure import Procedure
 from formateur.record.events import Election, SeatsHeld
-from formateur.record.model.event import Entry, Event, EventBody, Subject
+from formateur.record.model.event import Entry, EventBody
 
 FIGURES = ("seats", "vacant", "not_called", "provisional")
 
@@ -67,20 +65,3 @@ def held_elections(log: Iterable[Entry]) -> list[HeldElection]:
             figures["members"] = event.members or last.result.members
             held[-1] = HeldElection(last.entry, entry, last.result.model_copy(update=figures))
     return held
-
-
-def not_called_at_opening(
-    earlier: Iterable[Event], day: date, procedure: Procedure
-) -> dict[str, int]:
-    """Return the seats that a header lists for nobody, because they are not yet called.
-
-    ``earlier`` are the header's events, and ``day`` is the first day of its period. The seats are
-    given by group or house.
-    """
-    not_called: dict[str, int] = {}
-    for event in (item.what for item in earlier):
-        if isinstance(event, Election) and Subject.SEATS not in event.subjects_on(day):
-            return {}  # the header has the outgoing chamber
-        if isinstance(event, Election | SeatsHeld):
-            not_called = event.split_not_called(procedure)
-    return not_called

@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 
 from formateur.record.events import Election
-from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Subject
-from formateur.record.model.schema import Party, split_of
+from formateur.record.model.schema import Party
+from formateur.record.replay.lapses import is_joint_group
 from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import steps_deciding_on
 from formateur.voting.chamber import Composition
@@ -101,10 +101,9 @@ def merge_blocs(situation: Situation, actors: Iterable[str]) -> list[str]:
 
 def _has_lost_its_seats(party: str, situation: Situation) -> bool:
     """True if a ``party`` still exists, and has none of the seats with which its period began."""
-    at_first = situation.period.file.parties.get(party)
-    if at_first is None or party not in situation.parties or situation.lower_seats_of(party):
+    if party not in situation.parties or situation.lower_seats_of(party):
         return False
-    return bool(split_of(at_first.seats).get(""))
+    return bool(situation.period.opening.seats.get(party, {}).get(""))
 
 
 def outgoing_parties(situation: Situation) -> list[str]:
@@ -142,11 +141,6 @@ def group_as_elected(
     return groups | {party: {party: seats} for party, seats in left.items() if seats}
 
 
-def is_joint_group(pledge: Commitment, situation: Situation) -> bool:
-    """True if ``pledge`` is the unity of a bloc that was there before the formation."""
-    return pledge.kind == "together" and pledge.by[0] in situation.period.file.blocs
-
-
 def electoral_alliances(situation: Situation) -> list[str]:
     """Return the ids of the blocs that are marked electoral, or were on record on polling day.
 
@@ -156,7 +150,7 @@ def electoral_alliances(situation: Situation) -> list[str]:
     alliances = []
     for bloc in situation.blocs.values():
         has_run = election and bloc.since and bloc.since <= election
-        if bloc.is_electoral or (has_run and bloc.id not in situation.period.file.blocs):
+        if bloc.is_electoral or has_run:
             alliances.append(bloc.id)
     return alliances
 

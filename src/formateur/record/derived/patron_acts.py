@@ -133,9 +133,9 @@ def _split(envoys: str | None) -> tuple[str, ...]:
 def _names_in(period: Period) -> dict[str, str]:
     """Return the name of each person, party and bloc by id, also of the blocs that have ended."""
     names = {key: person.name for key, person in period.people.items()}
-    for key, party in {**period.known_parties, **period.file.parties}.items():
+    for key, party in {**period.known_parties, **period.opening.parties}.items():
         names[key] = party.on(period.begins).label
-    names |= {key: bloc.name for key, bloc in period.file.blocs.items()}
+    names |= {key: bloc.name for key, bloc in period.opening.blocs.items()}
     for entry in period.entries:
         if isinstance(entry.what, BlocChange) and entry.what.forms and entry.what.name:
             names[entry.what.forms] = entry.what.name

@@ -118,7 +118,7 @@ class BlocChange(EventBody):
         builder.note_claim(self.bloc, self.claims, entry)
 
     def _form(self, entry: Entry, builder: StateBuilder) -> None:
-        if self.bloc in builder.blocs:
+        if builder.has_own_bloc(self.bloc):
             raise ModelError(f"bloc {self.bloc!r} exists already")
         builder.blocs[self.bloc] = Bloc(
             self.bloc,

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from typing import Any, Literal
 
 from pydantic import model_validator
@@ -26,14 +26,16 @@ from formateur.record.model.commitment_terms import (
 )
 from formateur.record.model.commitments import Backs, Together
 from formateur.record.model.event import Entry, EventBody, Subject, kind
-from formateur.record.model.fates import Fate
+from formateur.record.model.fates import CAMPAIGN, Fate
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import (
     Coalition,
     broken_by,
+    of_dissolved_parliament,
     parties_behind,
     replaced_deals,
     ties_of,
+    tolerations_by,
 )
 from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment, Cabinet
@@ -43,7 +45,6 @@ from formateur.voting.references import (
 )
 from formateur.voting.scalars import Bool, Day, Text
 
-CAMPAIGN = timedelta(days=120)  # a dissolution this near to a regular election is for that one
 VERB_PHRASES = {
     "form": "form the cabinet",
     "join": "join the cabinet",
@@ -215,6 +216,8 @@ class SideStated(EventBody):
             builder.cabinet = replace(cabinet, unknown=cabinet.unknown + parties)
         else:
             builder.cabinet = replace(cabinet, opposition=cabinet.opposition + parties)
+            if not builder.period.is_day_by_day:  # there a party's own change of mind is on record
+                builder.end_pledges(tolerations_by(parties, situation), entry)
 
     def describe(self, situation: Situation) -> str:
         side = "unknown" if self.stands == "unknown" else "the opposition"
@@ -436,6 +439,8 @@ class ChamberDissolution(EventBody):
             return
         builder.state = engine.dissolve(builder.state, builder.context(entry.day), self.election)
         builder.sittings = []
+        if builder.commitments and not entry.is_added:
+            builder.end_pledges(of_dissolved_parliament(builder.situation()), entry)
         regular = builder.schedule.get(("election", None))
         is_near = regular and (regular.what.polling_day or date.max) - entry.day < CAMPAIGN
         if regular and not (is_near and self.election in (None, regular.what.polling_day)):

@@ -125,6 +125,9 @@ class Ruling(EventBody):
     def check(self, inspection: Inspection) -> None:
         if self.annuls and (annulled := find_named(self.annuls, inspection.period.entries)):
             self._check_annulled_event(inspection, annulled)
+        elif self.annuls in inspection.events:
+            message = f"{self.annuls!r} is in an earlier file; put this ruling into that file"
+            inspection.add("annuls", message=message)
         if self.sets:
             self._check_procedure(inspection)
 

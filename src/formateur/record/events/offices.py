@@ -185,7 +185,7 @@ class Act(EventBody):
         """End the candidacy of whoever of the new nominee's party has just been voted down."""
         if not builder.ballots or builder.ballots[-1].recorded != "failed":
             return
-        lost, people = builder.ballots[-1], builder.period.people
+        lost, people = builder.ballots[-1], builder.people
         old, new = people.get(lost.candidate or ""), people.get(self.whom or "")
         if old is None or new is None or old == new:
             return

@@ -251,7 +251,7 @@ class NewLeader(EventBody):
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         party = builder.parties[self.party]
-        names = [builder.period.people[person].name for person in self.people]
+        names = [builder.people[person].name for person in self.people]
         # A formation's file says who led on its first day, which is newer than an earlier event.
         if party.leader and entry.day < builder.opened and set(names).isdisjoint(party.leaders):
             return

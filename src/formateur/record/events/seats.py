@@ -271,7 +271,6 @@ class Election(SeatList):
         return Subject.ELECTION, Subject.SEATS
 
     def check(self, inspection: Inspection) -> None:
-        inspection.warn_of_stale_commitments()
         is_in_formation = not inspection.entry.origin or inspection.entry.replaced
         if self.presidential and (self.seats or not is_in_formation):
             message = "only begins a formation without seats; record the winner as a government"
@@ -289,13 +288,11 @@ class Election(SeatList):
         builder.sittings, builder.rulings, builder.candidates, builder.withdrawn = [], [], {}, {}
         builder.schedule.pop(("election", None), None)
         builder.settle_dates("election", entry.day)  # those with a title
+        if builder.commitments:
+            builder.end_pledges(of_last_parliament(entry, builder.situation()), entry)
         if self.continues:
             builder.state = replace(builder.state, election_day=entry.day, dissolution=None)
             return
-        dissolution = builder.state.dissolution
-        campaign = dissolution.since if dissolution else entry.day
-        pledges, procedure = builder.commitments.values(), builder.procedure_on(entry.day)
-        builder.end_pledges(of_last_parliament(campaign, pledges, procedure), entry)
         builder.incoming = Cabinet()
         builder.state = engine.apply_election(builder.state, builder.context(entry.day))
 

@@ -4,6 +4,7 @@ The meaning of a commitment's terms is defined in ``commitments.py``.
 """
 
 from dataclasses import replace
+from datetime import date
 from typing import TYPE_CHECKING, Annotated
 
 from pydantic import ValidationError
@@ -31,7 +32,7 @@ from formateur.record.model.commitments import (
 )
 from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.replay.builder import StateBuilder
-from formateur.record.replay.lapses import ended_part, superseded_by, without_targets
+from formateur.record.replay.lapses import ended_part, restated_by, superseded_by, without_targets
 from formateur.record.situation import Situation
 from formateur.record.state.chambers import build_composition
 from formateur.record.state.situation_parts import ActiveCommitment
@@ -77,6 +78,7 @@ class Commit(EventBody):
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         self._end_superseded(entry, builder)
+        builder.commitments.pop(self.terms.id, None)  # an earlier file may have used the id
         builder.commitments[self.terms.id] = ActiveCommitment(self.terms, entry)
         builder.commitment_versions[entry.key] = self.terms
 
@@ -89,6 +91,9 @@ class Commit(EventBody):
         )
         earlier = [ending for ending in endings if builder.is_earlier(ending.active.latest, entry)]
         builder.end_pledges(earlier, entry)
+        elected = builder.state.election_day or date.min
+        if any(active.latest.day < elected for active in builder.commitments.values()):
+            builder.end_pledges(restated_by(self.terms, builder.situation()), entry)
 
     def describe(self, situation: Situation) -> str:
         return _describe_version("made", self.terms, situation)
@@ -415,7 +420,7 @@ class Contact(EventBody):
         whose = f" (for {patron.name})" if patron else ""
         verb = "calls" if self.by_phone else "meets"
         met = f" {verb} {describe_names(self.meets, situation)}" if self.meets else " pays a visit"
-        who = situation.name(self.who) if self.who in situation.period.people else self.who
+        who = situation.name(self.who) if self.who in situation.people else self.who
         place = f" in {self.place}" if self.place else ""
         return f"{who}{whose}{met}{place}"
 

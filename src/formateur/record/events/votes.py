@@ -288,7 +288,7 @@ class HeldBallot(Tally, EventBody):
         procedure, numbers = situation.procedure, self.format_counts(situation)
         who = self.elected or self.candidate
         person = None
-        if who and who in situation.period.people:
+        if who and who in situation.people:
             person = situation.name(who).split(" (")[0]
         element = procedure.elements.get(self.step)
         if self.elected and isinstance(element, Motion) and element.constructive:

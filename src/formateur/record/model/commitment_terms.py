@@ -265,8 +265,8 @@ class Commitment(FrozenModel):
     until: Day | None = None
     """The last day on which it binds."""
     lasts: Literal["this parliament", "next parliament", "standing"] | None = None
-    """Whether a forecast counts it after the next election: next parliament (it was made for that
-    one), standing (a resolution without an end) or this parliament (it was not)."""
+    """Whether it outlasts the next election: next parliament (it was made for that one), standing
+    (a resolution without an end) or this parliament (it does not)."""
     except_: Int = Field(default=0, alias="except")
     """How many of its members are free."""
     unless: FactOrPhrase | None = None

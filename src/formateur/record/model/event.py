@@ -125,7 +125,7 @@ class EventBody(FrozenModel):
     CHANGES_NO_ANSWER: ClassVar[bool] = False
     IS_NOTE: ClassVar[bool] = False  # True if a user who adds it makes the record no newer
     SUBJECTS: ClassVar[tuple[Subject, ...]] = ()  # the facts of which it becomes the basis
-    IS_CARRIED_OVER: ClassVar[bool] = False  # True if it is applied again when a later range opens
+    IS_CARRIED_OVER: ClassVar[bool] = False  # True if it has its effect among a header's `earlier`
 
     @property
     def ref(self) -> str:
@@ -554,6 +554,8 @@ class Entry:
         True if it comes from a polity's history.
     replaced
         For a correction: where the event stood whose place it takes.
+    formation
+        The id of the formation whose file has it, if one has.
     """
 
     index: int
@@ -563,6 +565,7 @@ class Entry:
     annulled: dt.date | None = None
     is_history: bool = False
     replaced: LogPosition | None = None
+    formation: str = ""
 
     @property
     def fully_known(self) -> dt.date:
@@ -644,7 +647,7 @@ class Entry:
     @property
     def key(self) -> tuple[str, int]:
         """A unique key: the file that it comes from, and its position there."""
-        return self.origin, self.index
+        return self.origin or self.formation, self.index
 
     @property
     def id(self) -> str:
@@ -677,12 +680,16 @@ def entries_of(
     overlay: str = "",
     *,
     is_history: bool = False,
+    formation: str = "",
 ) -> list[Entry]:
     """Wrap the ``events`` of a file with these ``sources`` as entries, numbered in order."""
     entries = []
     for index, written in enumerate(events):
         event = written.marked_if_untraceable(sources)
-        entries.append(Entry(index, event, event.public_day, overlay, is_history=is_history))
+        entry = Entry(
+            index, event, event.public_day, overlay, is_history=is_history, formation=formation
+        )
+        entries.append(entry)
     return entries
 
 
@@ -711,6 +718,8 @@ def is_earlier(entry: Entry, other: Entry, log: Iterable[Entry]) -> bool:
     if entry.day != other.day or not other.is_added:
         return entry.day < other.day
     keys = [item.key for item in log]
+    if other.key not in keys:  # they are of an earlier range
+        return (entry.order, entry.key) < (other.order, other.key)
     return entry.key not in keys[keys.index(other.key) :]
 
 

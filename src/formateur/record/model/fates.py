@@ -1,8 +1,10 @@
 """What can befall a government, and how gravely it changes its standing."""
 
+from datetime import timedelta
 from enum import IntEnum, StrEnum
 
 COUP_DAYS = 7  # a cabinet or a parliament that ends so soon after a coup fell by it
+CAMPAIGN = timedelta(days=120)  # a pledge or a dissolution this near to an election is for it
 INVESTITURE_DAYS = 45  # in which a government that is sworn in may still await its vote
 VACANCY_DAYS = 365  # a longer time with nobody in office is a gap in the record
 

@@ -38,6 +38,15 @@ class DayRange:
         """Return whether it has a day from ``first`` to ``last``."""
         return self.begins <= last and first <= (self.until or date.max)
 
+    def opens_with(self, entry: Entry) -> bool:
+        """Return whether an event is an election or a count of the seats on its first day.
+
+        :meta private:
+        """
+        is_own_election = bool(entry.overlay) and entry.event.kind == "election"
+        opens = entry.is_first_of_day or (is_own_election and not self.is_day_by_day)
+        return opens and entry.day == self.begins
+
 
 def cut_into_ranges(
     polity: PolityFile,

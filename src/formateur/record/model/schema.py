@@ -210,6 +210,10 @@ class Person(FrozenModel):
     community: Id | None = None
     ids: dict[Id, Text] = {}
 
+    def of_party(self, party: str | None) -> Self:
+        """Return the person as a member of a ``party``; None changes nothing."""
+        return self if party in (None, self.party) else self.model_copy(update={"party": party})
+
 
 class PressureOutcome(FrozenModel):
     """What came of a patron's pressure."""
@@ -411,3 +415,11 @@ class OverlayFile(FrozenModel):
     patrons: dict[Id, Patron] = {}
     events: tuple[Event, ...] = ()
     sources: dict[FileId, Source] = {}
+
+
+def defined_in(overlays: Mapping[str, OverlayFile], section: str) -> dict[str, Any]:
+    """Return what some ``overlays`` define in one ``section``, such as ``people``, by id."""
+    defined: dict[str, Any] = {}
+    for overlay in overlays.values():
+        defined |= getattr(overlay, section)
+    return defined

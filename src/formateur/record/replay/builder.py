@@ -1,8 +1,8 @@
-"""The state builder, which applies a period's events and missed deadlines in order.
+"""The state builder, which applies a polity's events and missed deadlines in order.
 
 Each kind of event in ``events/`` defines its own effect. This module holds the state they change.
 
-The builder starts from the period's header. For each event it applies the deadlines that were
+The builder goes on from the day before a range. For each event it applies the deadlines that were
 missed before that day, then the event, and then what follows without an event of its own. In
 Germany in 2025, a coalition agreement names an *incoming* cabinet, while the old one stays on:
 
@@ -23,8 +23,10 @@ An event that the constitution does not allow is listed in ``forbidden``, and th
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping
+from copy import copy
 from dataclasses import replace
 from datetime import date, timedelta
+from typing import Any, Self
 
 from formateur.constitution import engine
 from formateur.constitution.ballots import regain_confidence
@@ -38,22 +40,26 @@ from formateur.constitution.state import (
 )
 from formateur.errors import ModelError, ProcedureError
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.model.event import Entry, Rank, Subject, is_earlier
+from formateur.record.model.commitments import Custom
+from formateur.record.model.event import Entry, Rank, Subject, is_earlier, sort_entries
 from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Fate, Gravity
 from formateur.record.model.schema import (
     Party,
+    Person,
     split_of,
 )
-from formateur.record.period import Period
 from formateur.record.replay import lapses, overtaken
 from formateur.record.replay.annulments import annulment_dates
 from formateur.record.replay.deadline_watch import DeadlineWatch, is_met_late
+from formateur.record.replay.first_day import begin_period
 from formateur.record.replay.handover import Before, change_government
-from formateur.record.replay.header_state import opening_blocs, opening_cabinet, opening_state
 from formateur.record.replay.lapses import Coalition, PledgeEnd, ended_part
+from formateur.record.replay.snapshots import Snapshot
+from formateur.record.replay.unwatched import end_before
 from formateur.record.situation import Situation, may_skip_steps
-from formateur.record.state.blocs import SeatClaim, count_members
+from formateur.record.state.blocs import Bloc, SeatClaim, count_members
 from formateur.record.state.chambers import UPPER, build_composition, without_first_chamber
+from formateur.record.state.gaps import NO_GAP, RecordGap
 from formateur.record.state.held_votes import HeldVote, add_vote
 from formateur.record.state.situation_parts import (
     ActiveCommitment,
@@ -70,27 +76,30 @@ from formateur.record.state.situation_parts import (
 from formateur.record.state.tenure import Tenure, tenure_of
 from formateur.voting.chamber import Composition
 from formateur.voting.references import ReferenceKind
+from formateur.voting.scalars import Source
 from formateur.voting.tally import Figure
+lazy from formateur.record.period import Period
 
-# What ``annul`` does not replace: the record itself, and the position in it.
-KEPT_ON_ANNULMENT = frozenset(
-    {
-        "period",
-        "without",
-        "entries",
-        "position",
-        "applied",
-        "votes",
-        "forbidden",
-        "commitment_versions",
-    }
+# The attributes that are no part of the state: where the builder stands, and what it has at hand.
+POSITION = frozenset({"period", "known", "without", "entries", "position"})
+AT_HAND = frozenset(
+    {"opened", "constitution", "people", "sources", "_compositions", "_composed_from"}
 )
+# What ``annul`` does not replace: the position in the record, and what the record says.
+KEPT_ON_ANNULMENT = POSITION | {"applied", "votes", "forbidden", "commitment_versions"}
 PARTIES = (ReferenceKind.PARTY, ReferenceKind.ACTOR, ReferenceKind.SEATED)
 
 
-def replay_period(period: Period, day: date, known: date) -> Situation:
-    """Return the situation at the end of ``day``, from the events that were public by ``known``."""
-    return StateBuilder(period, known).apply_until(day).situation()
+def replay_before(period: Period, known: date = date.max) -> Snapshot:
+    """Return the state in which a ``period`` begins, from what was public by ``known``."""
+    polity = period.polity
+    if period.begins <= polity.begins:
+        return {"last_known": date.min}
+    previous = polity.period_on(period.begins - timedelta(days=1))
+    builder = StateBuilder(previous, known).apply_until(period.begins - timedelta(days=1))
+    builder.last_known = max(builder.last_known, previous.last_reported)
+    end_before(period, builder)
+    return {key: value for key, value in vars(builder).items() if key not in POSITION | AT_HAND}
 
 
 class StateBuilder:
@@ -99,7 +108,7 @@ class StateBuilder:
     Parameters
     ----------
     period
-        The header and the events.
+        The range of days, whose state on the day before comes from the earlier ones.
     known
         Events that became public after this day are left out.
     without
@@ -109,67 +118,98 @@ class StateBuilder:
     def __init__(
         self, period: Period, known: date, without: Mapping[tuple[str, int], date] | None = None
     ) -> None:
-        self.period, self.known, self.without = period, known, without
-        file = period.file
-        self.constitution = period.constitution  # resized when an election changes the chamber
-        self.day = self.opened = period.begins
-        self.entries = [
-            entry.as_known_on(known) for entry in period.entries if entry.known <= known
-        ]
-        self.position = 0
+        self.period, self.without, self.position = period, without, 0
+        self.as_known_on(known)
+        self.constitution = period.rules  # resized when an election changes the chamber
+        self.opened = period.begins
+        self.day = min([period.begins, *(entry.day for entry in period.opening_entries)])
+        self.last_known = date.min  # by when all before the period was public
+        self.people: Mapping[str, Person] = {}  # the record's `named_people`, and the users'
+        self.sources: Mapping[str, Source] = {}  # the record's `cited`, and the users'
+        self._compositions: Mapping[str, Composition] = {}
+        self._composed_from: tuple[object, ...] = ()
+        self._begin_record()
+        before = period.state_before
+        if known < before["last_known"]:
+            before = replay_before(period, known)
+        vars(self).update({key: _copied(value) for key, value in before.items()})
+        begin_period(self)
+
+    def _begin_record(self) -> None:
+        """Set the state in which nothing is known yet."""
+        self.state = State(heads=(HeadOfGovernment(None),), government_since=self.day)
         self.rulings: list[Amendment] = []
-        self.parties: dict[str, Party] = dict(file.parties)
-        self.seats = {party: split_of(identity.seats) for party, identity in self.parties.items()}
-        self.vacant = split_of(file.vacant)
-        self.blocs = opening_blocs(file)
+        self.customs: tuple[Custom, ...] = ()
+        self.named_people: dict[str, Person] = {}
+        self.cited: dict[str, Source] = {}
+        self.parties: dict[str, Party] = {}
+        self.seats: dict[str, dict[str, int]] = {}
+        self.vacant = split_of(0)
+        self.blocs: dict[str, Bloc] = {}
         self.claims: dict[str, SeatClaim] = {}
-        for name, bloc in file.blocs.items():
-            self.note_claim(name, bloc.claims)
         self.commitments: dict[str, ActiveCommitment] = {}
-        self.lapses: list[Lapse] = []
         self.deal: Entry | None = None  # the latest agreement, unless it binds only on a condition
+        self.formed_by: Entry | None = None  # what brought the government in office
+        self.is_settled = True  # False until the pledges about its formation have ended
+        self.filled_by: dict[str, Entry] = {}  # what has filled an office today
         self.candidates: dict[str, dict[str, Entry]] = {}
         self.withdrawn: dict[Withdrawal, Entry] = {}
         self.barred: dict[tuple[str, str], Entry] = {}
         self.suspended: dict[str, Entry] = {}
         self.sittings: list[Sitting] = []
-        self.votes: list[HeldVote] = []
         self.contests: list[Entry] = []
         self.disputes: list[DisputeSpan] = []
-        self.applied: list[Entry] = []
-        self.commitment_versions: dict[tuple[str, int], Commitment] = {}
-        self.forbidden: list[ForbiddenEvent] = []
-        self.late_events: list[tuple[Entry, StartedDeadline]] = []
         self.leaders: dict[str, Entry] = {}
         self.basis: dict[Subject, Entry] = {}
         self.election_count: Entry | None = None
         self.schedule: dict[tuple[str, str | None], Entry] = {}
-        self.head_of_state = file.head_of_state.who if file.head_of_state else None
+        self.head_of_state: str | None = None
         # ``outgoing`` held office before ``cabinet``; ``incoming`` is named to follow it.
-        self.outgoing = self.incoming = Cabinet()
-        self.cabinet = opening_cabinet(file) or self.outgoing
+        self.outgoing = self.cabinet = self.incoming = Cabinet()
         self.setback: Setback | None = None
-        self.gap = period.gap
+        self.gap: RecordGap = NO_GAP
         self.deadline_watch = DeadlineWatch()
-        self._compositions: Mapping[str, Composition] = {}
-        self._composed_from: tuple[object, ...] = ()
-        self.state = opening_state(period, self.context(self.opened))
-        for entry in period.earlier:
-            self._apply_earlier_event(entry.as_known_on(known))
-        count = self.basis.get(Subject.SEATS)
-        if count and count.event.kind == "election" and count.fully_known > known:
-            self.clear_seats()  # the header has the result already
+        self.begin_journal()
 
-    def _apply_earlier_event(self, entry: Entry) -> None:
-        """Apply an event from before the first day; the header already has most of its effects."""
-        if entry.what.IS_CARRIED_OVER:
-            holders = self.state.holders  # those of the header are newer, and so must prevail
-            entry.what.apply(entry, self)
-            self.state = replace(self.state, holders={**self.state.holders, **holders})
-        self._note_basis(entry, self.opened)
-        self.record_setback(entry)
+    def begin_journal(self) -> None:
+        """Empty the lists of what has happened, which a situation has only for its own period."""
+        self.applied: list[Entry] = []
+        self.votes: list[HeldVote] = []
+        self.lapses: list[Lapse] = []
+        self.commitment_versions: dict[tuple[str, int], Commitment] = {}
+        self.forbidden: list[ForbiddenEvent] = []
+        self.late_events: list[tuple[Entry, StartedDeadline]] = []
 
-    def _note_basis(self, entry: Entry, day: date) -> None:
+    def as_known_on(self, known: date) -> Self:
+        """Go on with the events that were public by ``known``; those so far must be the same."""
+        self.known = known
+        self.entries = [
+            entry.as_known_on(known) for entry in self.period.entries if entry.known <= known
+        ]
+        return self
+
+    def copy(self) -> Self:
+        """Return a builder that goes on from here by itself."""
+        twin = copy(self)
+        for key in vars(self).keys() - AT_HAND - {"named_people", "cited"}:  # those never change
+            setattr(twin, key, _copied(getattr(self, key)))
+        return twin
+
+    def profile_sources(self) -> set[str]:
+        """Return the ids of the sources that the profiles of the parties and blocs cite."""
+        actors: list[Party | Bloc] = [*self.parties.values(), *self.blocs.values()]
+        return {name for actor in actors if actor.profile for name in actor.profile.sources}
+
+    def standing_entries(self) -> tuple[Entry, ...]:
+        """Return the events on which the state rests, or which still hold, oldest first."""
+        entries = [*self.basis.values(), *self.schedule.values(), *self.leaders.values()]
+        entries += filter(None, [self.election_count, self.setback and self.setback.entry])
+        entries += filter(None, [bloc.entry for bloc in self.blocs.values()])
+        for active in self.commitments.values():
+            entries += [active.entry, active.latest]
+        return sort_entries({entry.key: entry for entry in entries}.values())
+
+    def note_basis(self, entry: Entry, day: date) -> None:
         """Note which facts rest on ``entry`` on a ``day``."""
         subjects = entry.what.subjects_on(day)
         if Subject.ELECTION in subjects:
@@ -198,16 +238,20 @@ class StateBuilder:
 
         Of the day itself, only events up to ``rank`` are applied; see `Entry.order`.
         """
+        self.apply_events(day, rank)
+        self.advance(day)
+        return self
+
+    def apply_events(self, day: date, rank: Rank = Rank.OVERLAY) -> None:
+        """Do as `apply_until`, but stop on the day of the last event."""
         last = (day, rank)
         while self.position < len(self.entries) and self.entries[self.position].order <= last:
             self.apply(self.advance_to_next())
-        self._advance(day)
-        return self
 
     def advance_to_next(self) -> Entry:
         """Apply the deadlines missed before the next event, and return it unapplied."""
         entry = self.entries[self.position]
-        self._advance(max(entry.day, self.day))
+        self.advance(max(entry.day, self.day))
         return entry
 
     def insert(self, entry: Entry) -> None:
@@ -217,10 +261,11 @@ class StateBuilder:
         self.entries.insert(self.position, entry)
         self.apply(entry)
 
-    def _advance(self, day: date) -> None:
+    def advance(self, day: date) -> None:
         """Move on to ``day``, applying missed deadlines and whatever else needs no event."""
         changes = []
         if self.day < day:
+            overtaken.end_decided_pledges(self, day)
             changes = [
                 since for since in self.constitution.change_dates() if self.day < since < day
             ]
@@ -277,6 +322,7 @@ class StateBuilder:
         # The rest follows from the event, though no report says so.
         change_government(self, entry, before)
         overtaken.end_overtaken_pledges(self, entry, before)
+        overtaken.note_decisions(self, entry, before)
         if entry.what.is_coup and self.state.dissolution:
             self._abolish_dissolved_chamber()
         self._note_lateness(entry, overdue)
@@ -324,7 +370,7 @@ class StateBuilder:
                 entry.what.apply_after_gap(entry, self)
             else:
                 entry.what.apply(entry, self)
-            self._note_basis(entry, entry.day)
+            self.note_basis(entry, entry.day)
         except (ProcedureError, ModelError) as error:
             self.forbid(entry, str(error), getattr(error, "cite", None))
 
@@ -386,6 +432,13 @@ class StateBuilder:
         state = self.state.fill_office(office or "", elected)
         self.state = replace(state, heads=before.heads, government_since=None)
 
+    def seats_not_called(self) -> dict[str, int]:
+        """Return the seats of the chamber that await the count of its election, by group."""
+        if self.election_count is None or self.is_chamber_pending:
+            return {}
+        result: Any = self.election_count.what  # a `SeatList`, whose module stands above this one
+        return dict(result.split_not_called(self.procedure_on(self.day)))
+
     def clear_seats(self) -> None:
         """Take all seats out of the first chamber."""
         self.seats = {party: without_first_chamber(split) for party, split in self.seats.items()}
@@ -410,7 +463,7 @@ class StateBuilder:
         self.end_disputes(lambda _: True)
         self.basis.pop(Subject.SEATS, None)
         self.election_count = None
-        if dissolution:  # a later period has this event without the coup, so it must say so itself
+        if dissolution:  # it may be cited without the coup, so it must say so itself
             what = dissolution.what.model_copy(update={"abolished": True})
             event = dissolution.event.model_copy(update={"what": what})
             self.basis[Subject.SEATS] = replace(dissolution, event=event)
@@ -447,6 +500,13 @@ class StateBuilder:
     def _lower_seats_of(self, party: str) -> int:
         split = self.seats.get(party, {})
         return sum(split.values()) - split.get(UPPER, 0)
+
+    def has_own_bloc(self, name: str) -> bool:
+        """True for a bloc of this period's days; a file may form one of an earlier file anew."""
+        bloc = self.blocs.get(name)
+        if bloc is None or not self.period.is_day_by_day:
+            return bloc is not None
+        return name in self.period.header.blocs or (bloc.since or date.min) >= self.opened
 
     def note_claim(self, actor: str, figure: Figure | None, entry: Entry | None = None) -> None:
         """Keep the size that ``actor`` claims, if ``figure`` gives one, beside its seats."""
@@ -585,19 +645,19 @@ class StateBuilder:
         reached = self.entries[: self.position]
         if self.without is None:  # otherwise this is that second builder, and must start no third
             annulled = annulment_dates(reached, self.procedure_on(self.day))
-            rebuilt = StateBuilder(
-                replace(self.period, entries=tuple(reached)), self.known, without=annulled
-            ).apply_until(self.day)
+            rebuilt = StateBuilder(self.period, self.known, without=annulled)
+            rebuilt.entries = reached
+            rebuilt.apply_until(self.day)
             vars(self).update(
                 {key: value for key, value in vars(rebuilt).items() if key not in KEPT_ON_ANNULMENT}
             )
-            self.applied = [
-                replace(entry, annulled=annulled.get(entry.key)) for entry in self.applied
-            ]
-            self.votes = [
-                vote.with_entry(replace(vote.entry, annulled=annulled.get(vote.entry.key)))
-                for vote in self.votes
-            ]
+            days = {entry.key: annulled.get(entry.key) for entry in reached}
+
+            def marked(entry: Entry) -> Entry:
+                return replace(entry, annulled=days.get(entry.key, entry.annulled))
+
+            self.applied = [*map(marked, self.applied)]
+            self.votes = [vote.with_entry(marked(vote.entry)) for vote in self.votes]
         return [entry for entry in reached if entry.has_name(name)]
 
     # --- the situation
@@ -612,6 +672,9 @@ class StateBuilder:
             procedure=self.procedure_on(self.day),
             rulings=tuple(self.rulings),
             state=self.state,
+            people=self.people,
+            sources=self.sources,
+            customs=self.customs,
             parties={
                 name: party.on(self.day).with_positions_of(self.period.known_parties.get(name))
                 for name, party in self.parties.items()
@@ -662,6 +725,13 @@ class StateBuilder:
         """Return the head of state: the procedure's holder of that office, if it knows one."""
         office = self.procedure_on(self.day).head_of_state_office
         return self.state.holders.get(office or "", self.head_of_state)
+
+
+def _copied(value: Any) -> Any:
+    """Return a ``value`` of the state that can be changed apart from the original."""
+    if isinstance(value, dict):
+        return {key: dict(item) if isinstance(item, dict) else item for key, item in value.items()}
+    return copy(value) if isinstance(value, list | DeadlineWatch) else value
 
 
 def _parties_named(entry: Entry, known: Mapping[str, Party]) -> list[str]:

@@ -6,7 +6,7 @@ undone, the vote counts, and it is noted as late.
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from formateur.constitution import engine
@@ -16,16 +16,16 @@ from formateur.constitution.state import Context, State
 from formateur.record.state.gaps import NO_GAP, RecordGap
 
 
+@dataclass
 class DeadlineWatch:
     """Finds and applies missed deadlines; those that have started are cached for one state."""
 
-    def __init__(self) -> None:
-        self._state: State | None = None
-        self._procedure: Procedure | None = None
-        self._started: Sequence[StartedDeadline] = ()
-        # The states that deadlines alone have replaced, oldest first, and the one that they led to.
-        self._overtaken: tuple[State, ...] = ()
-        self._after_missed: State | None = None
+    # The states that deadlines alone have replaced, oldest first, and the one that they led to.
+    _overtaken: tuple[State, ...] = ()
+    _after_missed: State | None = None
+    _state: State | None = field(default=None, init=False, compare=False)
+    _procedure: Procedure | None = field(default=None, init=False, compare=False)
+    _started: Sequence[StartedDeadline] = field(default=(), init=False, compare=False)
 
     def _started_in(self, state: State, procedure: Procedure) -> Sequence[StartedDeadline]:
         if state is not self._state or procedure is not self._procedure:

@@ -15,16 +15,14 @@ from pydantic import ValidationError
 
 from formateur.constitution.procedure import Procedure
 from formateur.errors import Problem
-from formateur.record.model.commitment_terms import Candidacy, Holding
 from formateur.record.model.event import Entry
 from formateur.record.model.yaml_document import Document
-from formateur.record.period import Period
 from formateur.record.replay.builder import StateBuilder
-from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (
     Reference,
 )
 from formateur.voting.scalars import KeyPath
+lazy from formateur.record.period import Period
 
 Explain = Callable[[ValidationError, Mapping[str, Any]], list[tuple[KeyPath, str]]]
 
@@ -35,6 +33,7 @@ class ProblemCollector:
     def __init__(self, period: Period) -> None:
         own = Document(f"{period.id} (built without a file)", "", {})
         self.documents = {"": own, **period.documents}
+        self.period = period
         self.problems: list[Problem] = []
 
     def add(
@@ -59,7 +58,10 @@ class ProblemCollector:
 
     def place_of(self, entry: Entry) -> str:
         """Return an event's ``file:line:column``, for use in a message."""
-        return self.documents[entry.origin].describe_place(("events", entry.index))
+        documents = self.documents
+        if entry.formation not in ("", self.period.id):
+            documents = {**self.period.polity.period(entry.formation).documents}
+        return documents[entry.origin].describe_place(("events", entry.index))
 
     @property
     def has_errors(self) -> bool:
@@ -96,12 +98,14 @@ class Inspection:
             if formed := getattr(entry.what, "forms", None):
                 self.forming.setdefault(formed, entry)
         self.reported_names: set[str] = set()
-        self.events = self._check_event_ids()
+        # Where a formation goes on from an earlier file, its events can still be named.
+        self.events = {entry.id: entry for entry in self.builder.applied if entry.id}
+        self.events |= self._check_event_ids()
 
     def _check_event_ids(self) -> dict[str, Entry]:
         """Report duplicate ids of events and commitments, and return the first entry for each."""
         taken = {
-            custom.id: ("customs", index) for index, custom in enumerate(self.period.file.customs)
+            custom.id: ("customs", index) for index, custom in enumerate(self.period.header.customs)
         }
         events: dict[str, Entry] = {}
         for entry in sorted(self.period.entries, key=lambda entry: entry.key):
@@ -168,7 +172,7 @@ class Inspection:
 
     def declare_actor(self, name: str, remedy: str) -> None:
         """Register a new party or bloc, and add a problem if its id is taken."""
-        if name in self.builder.parties or name in self.builder.blocs:
+        if name in self.builder.parties or self.builder.has_own_bloc(name):
             self.add("forms", message=f"{name!r} exists already; {remedy}")
         self.ended.pop(name, None)
 
@@ -184,45 +188,3 @@ class Inspection:
         if seats <= members:
             return None
         return f"claims {seats} members, but the chamber has {members}; correct the number"
-
-    def warn_of_stale_commitments(self) -> None:
-        """Warn of commitments that outlive their chamber, unless they were taken up again later."""
-        later = {
-            getattr(entry.what, "commitment_id", None)
-            for entry in self.period.entries
-            if entry.day >= self.day
-        }
-        for name, active in self.builder.commitments.items():
-            has_ended = not active.is_in_force(self.day)
-            if (
-                has_ended
-                or active.entry.day >= self.day
-                or name in later
-                or _is_settled(active, self)
-            ):
-                continue
-            message = (
-                f"{name} still binds in the chamber elected on {self.day} "
-                f"({self.place_of(self.entry)})"
-            )
-            message = (
-                f"{message}; give it until:, lift it, or confirm it from a later source (changes:)"
-            )
-            path: KeyPath = ("events", active.entry.index, "commits")
-            self.collector.add(path, message, overlay=active.entry.origin, key=True, warning=True)
-
-
-def _is_settled(active: ActiveCommitment, inspection: Inspection) -> bool:
-    """True if a commitment was about who gets an office, and a vote has decided that."""
-    procedure, subject = inspection.procedure, active.commitment.subject
-    if not isinstance(subject, Candidacy | Holding):
-        return False
-    office = subject.office or procedure.leading_office
-    for ballot in inspection.builder.ballots:
-        step = procedure.steps.get(ballot.step)
-        if step is None or ballot.recorded != "passed" or ballot.day < active.entry.day:
-            continue
-        is_on_government = step.votes_on in ("nominee", "government", "rejection")
-        if step.fills == office or (is_on_government and office == procedure.leading_office):
-            return True
-    return False

@@ -9,9 +9,13 @@ a deal, or a cabinet       what its parties had said to the contrary; their olde
 a newer pledge             what its authors had said to the contrary
 an exit, or failed talks   what tied the parties to each other
 a decided motion           the ``votes`` on it. Other kinds outlast a failed ballot
+a filled office            the pledges on who gets it, from the next morning
+a formation that is over   what was about it: rivals, conditions, boycotts, broken refusals
+the end of followed days   the record's pledges on the government, other than a toleration
 the end of a government    the ``votes`` on it, and what was promised when it was formed
 a new government           pledges to vote against the last
-an election                deals, and pledges on a leader or speaker, but not the campaign's
+a dissolution              the record's refusals from the last formation
+an election                all but the campaign's pledges, and those whose ``lasts`` says so
 =========================  =====================================================================
 
 Suppose that Isamaa has ruled out governing with the Reform Party or EKRE, and signs with the first:
@@ -28,12 +32,19 @@ a lost sitting end a boycott. ``editing/doubts.py`` asks the editor about such c
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from functools import cached_property
 from typing import Any, NamedTuple
 
 from formateur.constitution.procedure import Procedure
-from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding, Promise
+from formateur.record.model.commitment_terms import (
+    Candidacy,
+    Commitment,
+    Fact,
+    Firmness,
+    Holding,
+    Promise,
+)
 from formateur.record.model.commitments import (
     Attends,
     Backs,
@@ -45,11 +56,12 @@ from formateur.record.model.commitments import (
     Refuses,
     StaysAway,
     Together,
+    Tolerates,
     Votes,
 )
 from formateur.record.model.dispute_terms import DisputeTerms
-from formateur.record.model.event import Entry, is_earlier
-from formateur.record.model.fates import INVESTITURE_DAYS
+from formateur.record.model.event import Entry, Subject, is_earlier
+from formateur.record.model.fates import CAMPAIGN, INVESTITURE_DAYS
 from formateur.record.replay.contradictions import supersedes
 from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
@@ -250,6 +262,22 @@ def superseded_by(new: Commitment, earlier: Pledges, procedure: Procedure) -> It
             yield PledgeEnd(active)
 
 
+def restated_by(new: Commitment, situation: Situation) -> Iterator[PledgeEnd]:
+    """Yield the refusals from before the last election, of parties on which ``new`` is newer."""
+    if new.members or not situation.procedure.is_on_government(
+        getattr(new.subject, "office", None)
+    ):
+        return
+    names = (*new.targets, *getattr(new.when, "cabinet", ()))
+    authors, named = situation.parties_of(new.by), {*names, *parties_behind(names, situation)}
+    for active in situation.commitments.values():
+        old = active.commitment
+        is_older = active.latest.day < (situation.state.election_day or date.min)
+        is_refusal = isinstance(old, NeverWith | NotRelyingOn)
+        if is_older and is_refusal and set(situation.parties_of(old.by)).intersection(authors):
+            yield PledgeEnd(active, without_targets(old, named))
+
+
 # --- parties that part ----------------------------------------------------------------------------
 
 
@@ -333,23 +361,156 @@ def opposition_before(start: date, pledges: Pledges) -> Iterator[PledgeEnd]:
             yield PledgeEnd(active)
 
 
-def of_last_parliament(
-    campaign: date, pledges: Pledges, procedure: Procedure
-) -> Iterator[PledgeEnd]:
-    """Yield the deals, and the pledges on candidates, from before a ``campaign``.
+def is_settled(formed: date, next_day: date, situation: Situation) -> bool:
+    """Return whether the formation of a government that came on a day is over by ``next_day``.
 
-    Those on a mere head of state stay, whose term does not end with the parliament's.
+    It is if the government has a majority and no vote to come, and else after its first weeks.
+    India's of May 1996 was gone in 13 days, and what was promised to its rivals still counted.
     """
+    if (next_day - formed).days > INVESTITURE_DAYS:
+        return True
+    government = Coalition(situation, situation.cabinet.parties, situation.cabinet.support)
+    return government.has_majority and not situation.sittings
+
+
+def of_formation(pledges: Pledges, situation: Situation) -> Iterator[PledgeEnd]:
+    """Yield those of the ``pledges`` that were only about how the government came into office."""
+    election = situation.basis.get(Subject.ELECTION)
     for active in pledges:
         pledge = active.commitment
-        if active.latest.day >= campaign or pledge.lasts in ("next parliament", "standing"):
-            continue
-        if active.is_from_deal:
+        # The record says anew for each parliament what still holds. A user need not.
+        is_recorded = election is not None and not (election.is_added or active.latest.is_added)
+        if election and is_recorded and active.latest.day < election.day:
             yield PledgeEnd(active)
-        elif isinstance(pledge.subject, Candidacy):
-            office = pledge.subject.office
-            if procedure.is_on_government(office) or office != procedure.head_of_state_office:
-                yield PledgeEnd(active)
+        elif not (_is_on_sitting_government(pledge, situation) or _is_lasting(pledge, situation)):
+            yield PledgeEnd(active)
+
+
+def of_followed_formation(situation: Situation) -> Iterator[PledgeEnd]:
+    """Yield the record's pledges on the government, as the day-by-day record of its coming ends.
+
+    From then on the record says on which side each party is, and would not show a pledge being
+    taken back. A party's own word that it tolerates the government stays, as does a user's pledge.
+    """
+    for active in situation.commitments.values():
+        pledge = active.commitment
+        if active.latest.is_added or _is_lasting(pledge, situation):
+            continue
+        is_own_word = pledge.basis == "stated" and pledge.level >= Firmness.PLEDGE
+        is_toleration = isinstance(pledge, Tolerates) and _is_on_sitting_government(
+            pledge, situation
+        )
+        if not (is_toleration and is_own_word):
+            yield PledgeEnd(active)
+
+
+def tolerations_by(placed: Iterable[str], situation: Situation) -> Iterator[PledgeEnd]:
+    """Yield the record's tolerations by parties that it has since ``placed`` on a side."""
+    parties = set(situation.parties_of(placed))
+    for active in situation.commitments.values():
+        pledge = active.commitment
+        is_recorded = isinstance(pledge, Tolerates) and not active.latest.is_added
+        if is_recorded and parties.issuperset(situation.parties_of(pledge.by)):
+            yield PledgeEnd(active)
+
+
+def _is_on_sitting_government(pledge: Commitment, situation: Situation) -> bool:
+    """True if ``pledge`` says how a party stands towards the government in office, or its head."""
+    if isinstance(pledge, Opposition | Votes | Together):
+        return True
+    if not isinstance(pledge.subject, Candidacy):
+        return False
+    head = situation.government.head
+    is_on_head = head in pledge.targets or situation.party_of(head) in situation.parties_of(
+        pledge.targets
+    )
+    return is_on_head and situation.procedure.is_on_government(pledge.subject.office)
+
+
+def _is_lasting(pledge: Commitment, situation: Situation) -> bool:
+    """True for an unbroken refusal, a joint group, and a pledge on a vote that is still to come."""
+    procedure, cabinet = situation.procedure, situation.cabinet
+    governing = set(situation.parties_of(cabinet.parties + cabinet.support))
+    match pledge:
+        case NeverWith() | NotRelyingOn():
+            sides = map(situation.parties_of, (pledge.by, pledge.subject))
+            return not (pledge.when or pledge.unless) and any(map(governing.isdisjoint, sides))
+        case Together():
+            parties = situation.parties_of(pledge.together)
+            is_undivided = governing.isdisjoint(parties) or governing.issuperset(parties)
+            return is_undivided and is_joint_group(pledge, situation)
+        case Votes():
+            return pledge.motion is not None
+        case StaysAway() | Attends():
+            return not procedure.leads_to_government.get(pledge.subject)
+    if not isinstance(pledge.subject, Candidacy | Holding):
+        return False
+    office = pledge.subject.office
+    return not (procedure.is_on_government(office) or office in situation.state.filled)
+
+
+def on_filled_office(office: str, pledges: Pledges, procedure: Procedure) -> Iterator[PledgeEnd]:
+    """Yield the ``pledges`` on who gets an ``office`` other than the government's lead."""
+    for active in pledges:
+        pledge = active.commitment
+        if isinstance(pledge, StaysAway | Attends):
+            step = procedure.steps.get(pledge.subject)
+            concerned = step and step.fills
+        else:
+            concerned = getattr(pledge.subject, "office", None)
+        if concerned == office and not procedure.is_on_government(office):
+            yield PledgeEnd(active)
+
+
+def of_dissolved_parliament(situation: Situation) -> Iterator[PledgeEnd]:
+    """Yield the refusals on record from the sitting government's formation, unless they last.
+
+    They were about a parliament that will choose no other government.
+    """
+    formed = situation.state.government_since or date.min
+    for active in situation.commitments.values():
+        pledge = active.commitment
+        is_old = active.latest.day <= formed and not (active.latest.is_added or pledge.lasts)
+        if is_old and isinstance(pledge, NeverWith | NotRelyingOn):
+            yield PledgeEnd(active)
+
+
+def of_last_parliament(election: Entry, situation: Situation) -> Iterator[PledgeEnd]:
+    """Yield what an ``election`` ends, in a ``situation`` that has only its seats so far."""
+    state, seated = situation.state, situation.composition().parties
+    campaign = election.day
+    if state.dissolution:
+        campaign = state.dissolution.since
+    elif state.government_since:
+        campaign = max(election.day - CAMPAIGN, state.government_since + timedelta(days=1))
+    is_counted = seated and not election.what.seats_not_called
+    for active in situation.commitments.values():
+        has_seats = any(map(situation.seats_of, situation.parties_of(active.commitment.by)))
+        if is_counted and not has_seats:
+            yield PledgeEnd(active)
+        elif not _outlasts_election(active, election, campaign, situation):
+            yield PledgeEnd(active)
+
+
+def _outlasts_election(
+    active: ActiveCommitment, election: Entry, campaign: date, situation: Situation
+) -> bool:
+    pledge, made, procedure = active.commitment, active.latest.day, situation.procedure
+    if pledge.lasts == "next parliament":
+        return made > (situation.state.election_day or date.min)
+    if pledge.lasts:
+        return pledge.lasts == "standing"
+    office = getattr(pledge.subject, "office", None)
+    if office == procedure.head_of_state_office and not procedure.is_on_government(office):
+        return True  # that term does not end with the parliament's
+    # The record states a joint group anew for each parliament; a user only enters the seats.
+    return made >= campaign or (election.is_added and is_joint_group(pledge, situation))
+
+
+def is_joint_group(pledge: Commitment, situation: Situation) -> bool:
+    """True if ``pledge`` is the unity of a bloc that a header declares, such as the CDU/CSU."""
+    bloc = situation.blocs.get(pledge.by[0])
+    return isinstance(pledge, Together) and bloc is not None and bloc.since is None
 
 
 # --- parts of a pledge ----------------------------------------------------------------------------

@@ -1,10 +1,12 @@
 """What an event ends although no report says so: pledges, nominations, alliances and disputes."""
 
+from datetime import date
+
 from formateur.constitution.decisions import DECISION_KINDS
 from formateur.constitution.state import (
     State,
 )
-from formateur.record.model.event import Entry
+from formateur.record.model.event import Entry, Subject
 from formateur.record.model.schema import (
     INTERIM_STATUSES,
 )
@@ -12,6 +14,7 @@ from formateur.record.replay import lapses
 from formateur.record.replay.handover import Before, is_fresh_start
 from formateur.record.replay.lapses import Coalition
 from formateur.record.state.situation_parts import (
+    ActiveCommitment,
     Cabinet,
     DisputeSpan,
 )
@@ -63,9 +66,10 @@ def _end_pledges_on_old_government(builder: StateBuilder, entry: Entry, before: 
 def _end_opposition_to_predecessor(builder: StateBuilder, entry: Entry, before: State) -> None:
     """End the older pledges to vote against, if ``entry`` has put a new head in office."""
     is_formed = builder.tenure is Tenure.FULL_POWERS and is_fresh_start(before, builder.state)
-    if not is_formed or builder.state.heads[-1].who == before.heads[0].who:
-        return
     start = builder.state.formation_start or builder.day
+    earlier = [head.who for head in before.heads if head.since is None or head.since < start]
+    if not is_formed or builder.state.heads[-1].who in earlier[-1:]:
+        return
     builder.end_pledges(lapses.opposition_before(start, builder.commitments.values()), entry)
 
 
@@ -82,6 +86,54 @@ def _end_pledges_broken_in_office(builder: StateBuilder, entry: Entry, before: B
     newcomers = coalition.inside.difference(situation.parties_of(before.cabinet.parties))
     if newcomers or is_fresh_start(before.state, builder.state):
         builder.end_pledges(lapses.broken_by(coalition, entry), entry)
+
+
+def note_decisions(builder: StateBuilder, entry: Entry, before: Before) -> None:
+    """Note whether ``entry`` has brought a government, and which offices it has filled."""
+    old, state = before.state, builder.state
+    if builder.tenure is not Tenure.FULL_POWERS:
+        builder.formed_by = None
+    elif is_fresh_start(old, state):
+        builder.formed_by, builder.is_settled = entry, False
+    for office, holder in state.holders.items():
+        if holder and (holder != old.holders.get(office) or office in state.filled - old.filled):
+            builder.filled_by[office] = entry
+
+
+def end_decided_pledges(builder: StateBuilder, next_day: date) -> None:
+    """End the pledges on what is decided. They hold through its evening, which they explain."""
+    filled, builder.filled_by = builder.filled_by, {}
+    for office, entry in filled.items():
+        pledges, procedure = _made_before(entry, builder), builder.procedure_on(builder.day)
+        builder.end_pledges(lapses.on_filled_office(office, pledges, procedure), entry)
+    formed = builder.formed_by
+    if formed and not builder.is_settled:
+        pledges = _made_before(formed, builder)
+        if not pledges or lapses.is_settled(formed.day, next_day, builder.situation()):
+            _settle(formed, builder)
+
+
+def end_followed_pledges(builder: StateBuilder) -> None:
+    """End what was promised in a formation that is over, as its followed days end."""
+    cause = builder.formed_by or builder.basis.get(Subject.GOVERNMENT)
+    if cause is None or builder.tenure.awaits_government:
+        return
+    if not builder.is_settled:
+        _settle(cause, builder)
+    builder.end_pledges(lapses.of_followed_formation(builder.situation()), cause)
+    placed = builder.cabinet.parties + builder.cabinet.support + builder.cabinet.opposition
+    builder.end_pledges(lapses.tolerations_by(placed, builder.situation()), cause)
+
+
+def _settle(formed: Entry, builder: StateBuilder) -> None:
+    builder.is_settled = True
+    if pledges := _made_before(formed, builder):
+        builder.end_pledges(lapses.of_formation(pledges, builder.situation()), formed)
+
+
+def _made_before(cause: Entry, builder: StateBuilder) -> list[ActiveCommitment]:
+    pledges = builder.commitments.values()
+    return [active for active in pledges if not builder.is_earlier(cause, active.latest)]
 
 
 def end_nominations(builder: StateBuilder, before: State) -> None:

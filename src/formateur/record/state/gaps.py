@@ -81,6 +81,12 @@ class RecordGap:
         earlier = tuple((after, min(until, eve)) for after, until in self.earlier)
         return replace(self, last_step=None, has_skipped_steps=False, earlier=earlier, skipped=())
 
+    def continued_as(self, gap: Self) -> Self:
+        """Return the ``gap`` of the next range of days, with the steps of a wait that goes on."""
+        if self.last_step is None:
+            return gap
+        return replace(self, after=gap.after, until=gap.until, assumed_from=gap.assumed_from)
+
     def closed_on(self, day: date) -> Self:
         """Return the gap once a user has said that nothing else happened until a day.
 

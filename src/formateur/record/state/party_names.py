@@ -46,10 +46,6 @@ class KnownActors(Protocol):
         """Its polity."""
 
     @property
-    def people(self) -> Mapping[str, Person]:
-        """Its people, by id."""
-
-    @property
     def known_parties(self) -> Mapping[str, Party]:
         """The polity's parties of all times, by id."""
 
@@ -80,6 +76,10 @@ class NamedActors(Protocol):
     @property
     def blocs(self) -> Mapping[str, Bloc]:
         """The blocs of the day, by id."""
+
+    @property
+    def people(self) -> Mapping[str, Person]:
+        """The people of the day, by id."""
 
     def seats_of(self, party: str) -> int:
         """Return a party's seats."""
@@ -135,7 +135,7 @@ class PartyNames:
     def people_by_words(self) -> NameIndex:
         """The people on record by the words of each of their names, the short ones too."""
         forms = (printed_names, recorded_names, short_person_names)
-        return index_names(self.situation, self.situation.period.people, forms)
+        return index_names(self.situation, self.situation.people, forms)
 
     @cached_property
     def is_transliterated(self) -> bool:
@@ -171,7 +171,7 @@ class PartyNames:
     def resolve(self, name: str) -> str:
         """Return the id of one of `actors` or of a person, else ``name``; raise as `find_one`."""
         actors = [actor for actor in self.find(name) if actor in self.actors]
-        people = self.situation.period.people
+        people = self.situation.people
         ids = actors or _match(name, people, (_id, printed_names, recorded_names))
         ids = ids or self._transliterations(name, self.people_by_words)
         return self.require_unique(name, ids) or name
@@ -263,7 +263,7 @@ class PartyNames:
 
     def _describe(self, ids: Iterable[str]) -> str:
         known: Mapping[str, Any] = {
-            **self.situation.period.people,
+            **self.situation.people,
             **self._others,
             **self.actors,
         }

@@ -45,7 +45,7 @@ def office_news(today: EventDay, event: EventBody) -> Iterator[News]:
         case events.Ruling():
             yield from _ruling_news(today, event)
         case events.HeadOfStateChange() if today.eve.head_of_state != event.who:
-            office = today.situation.period.file.head_of_state
+            office = today.situation.period.header.head_of_state
             title = title_in_sentence(office.title) if office else phrase("news-head-of-state")
             yield news_item(
                 Weight.OFFICE, "took-office", who=names.person(event.who), office=title

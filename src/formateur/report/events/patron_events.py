@@ -32,7 +32,7 @@ def describe_act(act: PatronAct, situation: Situation) -> Draft:
         return replace(message, key="next-rumour") if act.confidence == "low" else message
     assert act.leverage  # noqa: S101 - it is no visit
     names, outcome = Names(situation), act.outcome
-    is_named = act.leverage.over in {*situation.blocs, *situation.parties, *situation.period.people}
+    is_named = act.leverage.over in {*situation.blocs, *situation.parties, *situation.people}
     message = draft(
         "deadlock-aim",
         patron=situation.period.patrons[act.patron].name,
@@ -51,7 +51,7 @@ def describe_act(act: PatronAct, situation: Situation) -> Draft:
 
 def _describe_contact(entry: Entry, contact: events.Contact, situation: Situation) -> Draft:
     names = Names(situation)
-    known = {*situation.parties, *situation.blocs, *situation.period.people}
+    known = {*situation.parties, *situation.blocs, *situation.people}
     return draft(
         "next-pressure",
         entry,

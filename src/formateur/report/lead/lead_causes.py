@@ -383,7 +383,7 @@ def _office(office: OfficeNotAtStake, words: CauseWords) -> Sentence:
 
 @word_cause.register
 def _nothing(nothing: NothingToCount, words: CauseWords) -> Sentence:
-    situation, ruler = words.situation, words.situation.period.file.head_of_state
+    situation, ruler = words.situation, words.situation.period.header.head_of_state
     evidence = _why_nothing_counts(nothing.reason, situation)
     word = say if evidence else say_note
     return word(

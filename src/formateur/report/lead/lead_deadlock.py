@@ -264,7 +264,7 @@ def _divided_bloc(divided: DividedBloc, words: Words) -> Draft:
 
 @word_finding.register
 def _customs(found: OfficeCustoms, words: Words) -> Draft:
-    customs = [item for item in words.situation.period.file.customs if item.id in found.customs]
+    customs = [item for item in words.situation.customs if item.id in found.customs]
     clauses = (
         custom.says or phrase("deadlock-custom", **describe_subject(custom, words))
         for custom in customs

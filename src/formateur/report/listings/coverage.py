@@ -40,7 +40,7 @@ def _cited_events(polity: Polity) -> Iterator[tuple[Event, list[Source]]]:
     for days in polity.ranges:
         if days.is_day_by_day:
             period = polity.period(days.id)
-            for event in period.file.events:
+            for event in period.header.events:
                 yield event, [period.sources[name] for name in event.sources]
 
 

@@ -50,7 +50,7 @@ def _event_lines(situation: Situation) -> Iterator[DatedLine]:
 def _rules_in_force(situation: Situation) -> Iterator[dict[str, str]]:
     """Yield the commitments, customs and rulings that a scenario can drop."""
     active = (item.commitment for item in situation.commitments.values())
-    for commitment in (*situation.period.file.customs, *active):
+    for commitment in (*situation.customs, *active):
         yield {"id": commitment.id, "says": sentence(describe_commitment(commitment, situation))}
     for rule in situation.rules_on(situation.day):
         if rule.is_revocable:

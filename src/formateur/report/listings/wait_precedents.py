@@ -44,7 +44,7 @@ def longest_wait(situation: Situation) -> Sentence | None:
     days = situation.days_since_election
     if not is_awaiting_government(situation) or days < LONG_WAIT:
         return None
-    code = country_of(situation.period.file.constitution)
+    code = country_of(situation.period.header.constitution)
     recorded = library_waits(country(code).slug) if code else ()
     own = [wait for wait in recorded if wait.is_precedent and wait.end_day <= situation.day]
     longest = max((wait for wait in own if wait.is_governed), key=attrgetter("days"), default=None)
@@ -72,7 +72,7 @@ def _elects_president(situation: Situation, step_id: str) -> bool:
 def last_presidential_wait(situation: Situation) -> Sentence | None:
     """Say how long the country last took to elect a president, if one is awaited."""
     is_awaited = any(_elects_president(situation, track.step) for track in situation.state.tracks)
-    if not is_awaited or not (code := country_of(situation.period.file.constitution)):
+    if not is_awaited or not (code := country_of(situation.period.header.constitution)):
         return None
     polity = library_polity(country(code).slug)
     for days in reversed(polity.ranges):

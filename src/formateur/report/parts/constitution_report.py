@@ -235,7 +235,7 @@ def procedure_section(situation: Situation, *, with_decisions: bool = False) -> 
     True
     """
     procedure, sentences, provisions = situation.procedure, [], []
-    is_outline = situation.period.file.constitution == situation.polity.id
+    is_outline = situation.procedure.constitution == situation.polity.id
     if not (is_outline and "succession" in procedure.steps):  # that step is only a placeholder
         sentences.append(plain_note(" ".join(summarize(procedure, situation.day))))
         provisions = list(chain.from_iterable(formation_provisions(procedure).values()))

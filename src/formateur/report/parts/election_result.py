@@ -106,10 +106,10 @@ def _compare(
 
 def _earlier_seats(situation: Situation) -> EarlierSeats:
     """Return the seats that the formation's file has as ``before``, or else the last result."""
-    parties = situation.period.file.parties
+    parties = situation.period.opening.parties
     before = {key: party.before for key, party in parties.items() if party.before is not None}
     if before:
-        names = {key: parties[key].label for key in before}
+        names = {key: parties[key].on(situation.period.ends).label for key in before}
         return EarlierSeats(before, names, evidence=seat_evidence(situation))
     previous = _previous_election(situation)
     if previous is None or not previous.result.seats or previous.result.not_called:

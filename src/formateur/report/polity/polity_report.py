@@ -134,7 +134,7 @@ def _government_counts(situation: Situation, chambers: list[str]) -> list[SeatCo
 
 def _head_of_state(situation: Situation) -> Iterator[Sentence]:
     """Name the head of state, unless the lead does."""
-    office = situation.period.file.head_of_state
+    office = situation.period.header.head_of_state
     who = Names(situation).known_person(situation.head_of_state)
     is_mentioned = (
         situation.is_led_by_head_of_state or situation.head_of_state == situation.government.head

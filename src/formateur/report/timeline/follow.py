@@ -146,7 +146,7 @@ def evenings_of(period: Period) -> Iterator[Evening]:
     opening = (entry for entry in period.earlier if entry.day == period.begins)
     days: dict[date, list[Entry]] = {}
     for entry in (*opening, *period.entries):
-        day = min(max(entry.day, entry.fully_known, period.begins), period.file.until or date.max)
+        day = min(max(entry.day, entry.fully_known, period.begins), period.header.until or date.max)
         days.setdefault(day, []).append(entry)
     return (Evening(period, day, tuple(days[day])) for day in sorted(days))
 

@@ -114,7 +114,7 @@ def told_evidence(
 def _event_item(situation: Situation, entry: Entry, aspect: Aspect) -> EvidenceItem:
     event = entry.event
     is_scenario = bool(entry.overlay) and entry.overlay not in situation.period.overlays
-    found = {} if is_scenario else _look_up(situation, event.all_sources)
+    found = {} if is_scenario else situation.sources_of(entry)
     used = set(aspect.used(event.fields))
     is_on_office = aspect in (Aspect.HOLDER, Aspect.PARTIES)
     if is_on_office and situation.day - entry.day <= NEW_IN_OFFICE:
@@ -192,7 +192,7 @@ def sourced_evidence(
     ``sources`` are ids. Without a reliable one that a reader can find, it is unchecked.
     """
     period, found = situation.period, _look_up(situation, sources)
-    foreign = found.keys() - period.file.sources.keys() - {*period.polity.sources}
+    foreign = found.keys() - period.header.sources.keys() - {*period.polity.sources}
     is_own = any(foreign & overlay.sources.keys() for overlay in period.own_overlays.values())
     item = EvidenceItem(
         kind=kind,
@@ -275,7 +275,7 @@ def holder_evidence(situation: Situation, person: str | None) -> Evidence:
 def _header_evidence(situation: Situation, subject: str) -> Evidence:
     """Return what no event says of a ``subject``: a user's own file states it in its header."""
     is_covered = subject != "holders" and not situation.polity.is_in_library
-    sources = situation.period.file.based_on if is_covered else ()
+    sources = situation.period.header.based_on if is_covered else ()
     text = phrase("evidence-header", subject=subject)
     return sourced_evidence(situation, "header", text, sources)
 

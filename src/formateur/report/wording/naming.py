@@ -64,7 +64,7 @@ class Names:
 
     def party(self, actor: str) -> Name:
         """Return a party or bloc, with its article; any other actor as the record calls it."""
-        if actor not in self.situation.parties and actor in self.situation.period.people:
+        if actor not in self.situation.parties and actor in self.situation.people:
             return self.person(actor)
         name, party = describe_actor(actor, self.situation), self.situation.parties.get(actor)
         is_plural = party.plural if party and party.plural is not None else PLURAL.search(name)

@@ -127,7 +127,7 @@ def _kind_of(commitment: Commitment, situation: Situation) -> str:
     if isinstance(commitment, Votes):
         is_loyalty = is_implied(commitment.id, situation) and commitment.id.startswith(CABINET)
         return "cabinet" if is_loyalty else f"votes_{commitment.votes}"
-    if isinstance(subject, Holding) and not situation.period.people.keys() & {*subject.in_}:
+    if isinstance(subject, Holding) and not situation.people.keys() & {*subject.in_}:
         return "claims_post" if subject.in_ == commitment.by else "demands_post"
     variants = {
         "no_cabinet_with": isinstance(commitment, NeverWith) and commitment.cabinet_only,
@@ -166,7 +166,7 @@ def list_obstacles(title: str, keys: Iterable[str], situation: Situation) -> Obs
     obstacles = [_statement_obstacle(group, names) for group in groups.values()]
     rules = situation.rules_on(situation.day)
     obstacles += [_rule_obstacle(rule, names) for rule in rules if rule.id in keys]
-    customs = situation.period.file.customs
+    customs = situation.customs
     obstacles += [_custom_obstacle(custom, names) for custom in customs if custom.id in keys]
     return Obstacles(title, tuple(obstacles))
 
@@ -179,7 +179,8 @@ def _basis(group: list[ActiveCommitment], situation: Situation) -> str:
     if first.commitment.basis == "stated" and _are_from_campaign(group, situation):
         return "campaign"
     for entry in (active.latest for active in group if active.commitment.basis == "stated"):
-        published = earliest_source_date(entry.event.sources, period.sources) or entry.day
+        sources = situation.sources_of(entry)
+        published = earliest_source_date(sources, sources) or entry.day
         # What was said before a record begins is entered on its first day.
         if entry.event.observed or entry.day == period.begins or published < entry.day:
             return "earlier"

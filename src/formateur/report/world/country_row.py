@@ -65,7 +65,7 @@ def state_of(situation: Situation) -> str:
 
 def name_leader(situation: Situation) -> str | None:
     """Name who leads: a head of state who rules over the government, or else its head."""
-    office, names = situation.period.file.head_of_state, Names(situation)
+    office, names = situation.period.header.head_of_state, Names(situation)
     if office and situation.is_led_by_head_of_state:
         return str(names.known_person(situation.head_of_state) or office.title)
     return names.head and str(names.head)
@@ -121,7 +121,7 @@ def _head_cells(situation: Situation) -> Cells:
     polity, government = situation.polity, situation.government
     cells: Cells = {"leader": name_leader(situation)}
     if situation.is_led_by_head_of_state and situation.head_of_state != government.head:
-        ruler = situation.period.people.get(situation.head_of_state or "")
+        ruler = situation.people.get(situation.head_of_state or "")
         return cells | {"woman": is_woman(ruler)}
     own = [spell for spell in cabinets(polity) if spell.head == government.head]
     if begun := [spell for spell in own if spell.began <= situation.day]:

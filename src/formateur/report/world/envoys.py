@@ -94,7 +94,7 @@ def envoy_report(envoy: Envoy, since: date | None = None, until: date | None = N
         situation = period.on(min(max(day, period.begins), period.ends), known=max(known, day))
         sentence = compose_line(situation, describe_act(act, situation))
         line = DatedLine(day, format_day(day), (sentence,))
-        lines.setdefault(period.file.title, []).append(line)
+        lines.setdefault(period.header.title, []).append(line)
         cells = plain_cells(row.cells_until(str(until or date.max)))
         rows.append({name: cell for name, cell in cells.items() if name != ENVOY_NAMES})
     sections: list[Section] = [Lead(tuple(_summarize(envoy.name, rows)))]

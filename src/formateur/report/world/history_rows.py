@@ -29,7 +29,6 @@ from formateur.history.waits import (
 )
 from formateur.record.events import CabinetChange, ChamberDissolution, Election, SeatsHeld
 from formateur.record.model.event import Aspect, Subject
-from formateur.record.model.schema import membership
 from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
@@ -326,9 +325,9 @@ def _joint_lists(period: Period) -> dict[str, str]:
     parties = period.polity.file.parties
     ids = {party.label: name for name, party in parties.items() if not party.follows}
     lists: dict[str, str] = {}
-    for bloc in period.file.blocs.values():
+    for bloc in period.opening.blocs.values():
         if "/" in bloc.name and bloc.name in ids:
-            lists |= dict.fromkeys(membership(bloc.members), ids[bloc.name])
+            lists |= dict.fromkeys(bloc.members, ids[bloc.name])
     return lists
 
 

@@ -9,7 +9,6 @@ from typing import Any
 from formateur.constitution.checks.examples import condition_uses
 from formateur.constitution.procedure import Procedure
 from formateur.errors import suggest
-from formateur.record.derived.election_counts import not_called_at_opening
 from formateur.record.model.commitments import POLITY
 from formateur.record.model.schema import membership_problems, split_of
 from formateur.record.period import Period
@@ -42,12 +41,12 @@ def check_header(inspection: Inspection) -> None:
     This covers dates, ids, parties, seat totals, blocs, patrons, customs and unused sources.
     """
     record, collector = inspection.period, inspection.collector
-    begins, election = record.file.begins, record.file.election
+    begins, election = record.header.begins, record.header.election
     if begins and election and begins < election:
         place = collector.documents[""].describe_place(("election",))
         message = f"{begins} is before the election on {election} ({place}); correct a date"
         collector.add(("begins",), message)
-    files = {"": record.file, **record.overlays}
+    files = {"": record.header, **record.overlays}
     mentions_by_file = {overlay: list(find_references(file)) for overlay, file in files.items()}
     for overlay, file_mentions in mentions_by_file.items():
         check_names(
@@ -68,7 +67,7 @@ def check_header(inspection: Inspection) -> None:
 
 def _sections_by_file(record: Period, section: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
     """Yield (overlay id, section) for the formation's file, whose id is empty, and each overlay."""
-    yield "", getattr(record.file, section)
+    yield "", getattr(record.header, section)
     for name, file in record.overlays.items():
         yield name, getattr(file, section)
 
@@ -78,7 +77,7 @@ def _check_ids(record: Period, collector: ProblemCollector) -> None:
     nouns = {"parties": "party", "blocs": "bloc", "patrons": "patron"}
     first_section: dict[str, str] = {}  # the section in which each id stood first
     for section in nouns:
-        for name in getattr(record.file, section):
+        for name in getattr(record.header, section):
             if name in RESERVED_IDS:
                 message = (
                     f"{name!r} is taken: it stands for {RESERVED_IDS[name]}; choose another id"
@@ -120,8 +119,8 @@ def _check_seats(record: Period, procedure: Procedure, collector: ProblemCollect
     if set().union(*seats.values()) - {"", *seat_keys(procedure)}:
         return  # check_names reports the unknown chamber or group; the sums would only mislead
     file = record.file
-    vacant = Counter(split_of(file.vacant))
-    vacant.update(not_called_at_opening(file.earlier, record.begins, procedure))
+    vacant = Counter(record.opening.vacant)
+    vacant.update(record.opening.seats_not_called())
     if not record.is_day_by_day and not first_chamber_seats(procedure, seats.values()):
         return  # they are not on record
     unknown = () if record.is_day_by_day else (UPPER,)  # a history may lack that count
@@ -136,7 +135,7 @@ def _check_seating(record: Period, collector: ProblemCollector) -> None:
     parties = record.file.parties.values()
     has_positions = any("left_right" in party.positions for party in parties)
     is_large = record.is_day_by_day and len(parties) > MAX_PARTIES_WITHOUT_SEATING
-    if is_large and not record.file.seating and not has_positions:
+    if is_large and not record.header.seating and not has_positions:
         message = (
             "nothing says who sits beside whom; "
             "add seating: [ID, …], parties and blocs from left to right"
@@ -146,7 +145,7 @@ def _check_seating(record: Period, collector: ProblemCollector) -> None:
 
 def _check_blocs(inspection: Inspection) -> None:
     """Report blocs whose membership is inconsistent with the parties and their seats."""
-    for name, bloc in inspection.period.file.blocs.items():
+    for name, bloc in inspection.period.header.blocs.items():
         problems = membership_problems(
             bloc.members, inspection.builder.parties, inspection.seats_of
         )
@@ -169,7 +168,7 @@ def _check_patrons(record: Period, collector: ProblemCollector) -> None:
 
 def _check_customs(record: Period, collector: ProblemCollector) -> None:
     """Report customs whose author is not ``polity``."""
-    for index, custom in enumerate(record.file.customs):
+    for index, custom in enumerate(record.header.customs):
         if custom.by != (POLITY,):
             message = f"a custom is of the polity, not of {', '.join(custom.by)}; write by: polity"
             collector.add(("customs", index, "by"), message)

@@ -169,7 +169,7 @@ def _describe_anachronism(name: str, inspection: Inspection) -> str | None:
     forming = inspection.forming.get(name)
     if (
         forming is None
-        or name in inspection.period.file.parties
+        or name in inspection.period.opening.parties
         or name in inspection.builder.blocs
     ):
         return None

@@ -163,11 +163,11 @@ def _check_dates(inspection: Inspection) -> None:
     entry, record = inspection.entry, inspection.period
     path = ("events", entry.index)
     if entry.day < record.begins:
-        key = "begins" if record.file.begins else "election"
-        start = "the formation begins" if record.file.begins else "the election"
+        key = "begins" if record.header.begins else "election"
+        start = "the formation begins" if record.header.begins else "the election"
         place = inspection.collector.documents[""].describe_place((key,))
         message = f"{entry.day} is before {start} on {record.begins} ({place}); correct the date"
-        if record.polity.history:  # its header is derived, and has no place
+        if record.polity.history:  # its file need not have that key
             message = (
                 f"{entry.day} is before {record.id} begins on {record.begins}; correct the date"
             )
@@ -229,6 +229,8 @@ def _report(
     entry: Entry, message: str, collector: ProblemCollector, *, warning: bool = False
 ) -> None:
     """Add an error or warning to the collector, at the position of an event in its file."""
+    if entry.formation not in ("", collector.period.id):
+        return  # it is reported with its own file
     path = ("events", entry.index, entry.event.kind)
     collector.add(path, message, overlay=entry.origin, key=True, warning=warning)
 

@@ -27,9 +27,12 @@ def describe_events(
     @cache
     def at_end_of(days: DayRange) -> Situation:
         period = polity.period(days.id)
-        period = replace(period, people={**known.people, **period.people}, sources=known.sources)
         situation = period.on(period.ends, known=date.max)
-        return replace(situation, parties={**known.parties, **situation.parties})
+        people, parties = (
+            {**known.people, **situation.people},
+            {**known.parties, **situation.parties},
+        )
+        return replace(situation, people=people, parties=parties, sources=known.sources)
 
     for pending in events:
         entry, document = pending.entry, pending.overlay.document
@@ -67,7 +70,7 @@ def _quote(entry: Entry | None, situation: Situation) -> str:
         return ""
     period, text = situation.period, _describe(entry, situation).removesuffix(".")
     file = Path(period.documents[entry.overlay].name).name if entry.is_own else None
-    sources = filter(None, map(period.sources.get, entry.event.sources))
+    sources = situation.sources_of(entry).values()
     cited = next((source.publisher or source.label for source in sources), "unchecked")
     holder = f"The file {file}" if file else "The library"
     return f"{holder} has for {format_date(entry.day)}: {text} ({cited})."

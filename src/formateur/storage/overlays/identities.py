@@ -16,6 +16,7 @@ from formateur.record.model.polity_files import PolityFile
 from formateur.record.model.schema import OverlayFile, Party, PeriodFile, Person
 from formateur.record.period import Period
 from formateur.record.polity import Polity
+from formateur.record.situation import Situation
 from formateur.record.state.person_names import find_namesake, find_person, is_same_person
 from formateur.spelling import fold_text
 from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name
@@ -88,7 +89,7 @@ class Identities:
         self.parties, self.sources = dict(polity.file.parties), dict(polity.sources)
         self.contemporaries: dict[str, Person] = {}
         for period in periods:
-            self.parties = period.file.parties | self.parties
+            self.parties = period.opening.parties | self.parties
             self.sources |= period.sources
             self.contemporaries |= period.people
         self.people = polity.file.people | self.contemporaries
@@ -207,16 +208,10 @@ def renamed_file[File: (PolityFile, PeriodFile, OverlayFile)](
     return file.model_copy(update=sections) if names else file
 
 
-def renamed_period(period: Period, names: Mapping[str, str]) -> Period:
-    """Return the same for a ``period``, with its overlays."""
-    if not names:
-        return period
-    return replace(
-        period,
-        file=renamed_file(period.file, names),
-        people=_renamed(period.people, names),
-        overlays={key: renamed_file(file, names) for key, file in period.overlays.items()},
-    )
+def renamed_situation(situation: Situation, names: Mapping[str, str]) -> Situation:
+    """Return the same for a ``situation``."""
+    people, parties = _renamed(situation.people, names), _renamed(situation.parties, names)
+    return replace(situation, people=people, parties=parties)
 
 
 def corrected_names(entries: Iterable[Entry]) -> dict[str, str]:

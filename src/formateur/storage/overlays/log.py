@@ -2,22 +2,19 @@
 
 ``merge.py`` decides which events count. This module puts them in their place.
 
-A log is cut into ranges of days, and each range opens with a *header*: the seats and the government
-that the earlier events have led to. Suppose that Germany's last range begins on 7 May 2025, and
-that a user adds an election on 1 March 2029 and a move of 2 seats a month later. Then that range
-ends on 28 February 2029, and a new one begins, whose header is derived from the log and has the
-user's result. The move is its only event. Earlier ranges stay as the library has them.
+Suppose that Germany's last range begins on 7 May 2025, and that a user adds an election on 1 March
+2029. Then that range ends on 28 February 2029, and a new one begins.
 
-An event in an earlier range may change the header of the next, and so on. Headers are therefore
-derived again, range by range, until one comes out as the library has it.
+The library's snapshots serve up to the user's first event. After it the log is replayed, until the
+state on the eve of a range comes out as the library has it.
 """
 
 from collections.abc import Iterable, Mapping, Set
 from dataclasses import asdict, dataclass, field, replace
 from datetime import date
+from functools import partial
 from typing import Any, cast
 
-from formateur.record.derived.opening import is_opening_event
 from formateur.record.model.event import (
     Entry,
     Event,
@@ -28,12 +25,14 @@ from formateur.record.model.event import (
 )
 from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.ranges import ONE_DAY, DayRange, split_ranges
-from formateur.record.model.schema import OverlayFile, PeriodFile, Person
+from formateur.record.model.schema import OverlayFile, defined_in
 from formateur.record.model.yaml_document import Document
 from formateur.record.period import Period
 from formateur.record.polity import Polity
+from formateur.record.replay.builder import replay_before
+from formateur.record.replay.snapshots import dump_snapshot
 from formateur.record.state.gaps import NO_GAP, RecordGap
-from formateur.storage.overlays.identities import corrected_names, renamed_file, renamed_period
+from formateur.storage.overlays.identities import corrected_names, renamed_file
 from formateur.storage.polity_folder import PolityFolder
 
 Data = dict[str, Any]
@@ -49,14 +48,14 @@ class OverlayReader:
         The polity without users' events.
     overlays, documents
         By the overlay's id: each file with the ids of the merged record, and as it was read.
-    derived
-        A cache by range id: the range's new header, or None if it opens as in ``base``.
+    snapshots
+        A cache by range id: the state on its eve as plain data; None if it is as in ``base``.
     """
 
     base: Polity
     overlays: Mapping[str, OverlayFile]
     documents: Mapping[str, Document]
-    derived: dict[str, Document | None] = field(default_factory=dict)
+    snapshots: dict[str, Any] = field(default_factory=dict)
 
     def polity(self, counted: Iterable[Entry], replaced: Iterable[LogPosition] = ()) -> Polity:
         """Return ``base`` with the ``counted`` events added, and without those that they correct.
@@ -99,60 +98,73 @@ class OverlayReader:
 
     def __call__(self, polity: Polity, days: DayRange) -> Period:
         """Return the period of a range, with the users' events of its days."""
-        period = self._open(polity, days)
-        people: dict[str, Person] = {}
-        sources, patrons = dict(period.sources), dict(period.patrons)
-        for overlay in self.overlays.values():
-            people |= overlay.people
-            sources |= overlay.sources
-            patrons |= overlay.patrons
-        added = [entry for entry in polity.added if entry.day in days]
-        if days != polity.ranges[0]:  # a derived header includes the event that opens its range
-            added = [entry for entry in added if not is_opening_event(entry, days)]
+        folder = self.base.read_period
+        if days in self.base.ranges or not isinstance(folder, PolityFolder):
+            period = self.base.period(days.id)
+        else:
+            period = folder(polity, days)
+        names = corrected_names(polity.added)
+        overlays = {key: renamed_file(file, names) for key, file in self.overlays.items()}
+        opening, later = [], []
+        for entry in polity.added:
+            if days.opens_with(entry) and days != polity.ranges[0]:
+                opening.append(entry)
+            elif entry.day in days:
+                later.append(entry)
         period = replace(
             period,
-            entries=_combine(period.entries, added, polity.replaced),
-            sources=sources,
-            # The library's people come first, and keep their definitions.
-            people={**period.people, **people, **period.people},
-            patrons=patrons,
+            entries=_combine(period.entries, later, polity.replaced),
+            opening_entries=_combine(period.opening_entries, opening, polity.replaced),
             documents={**period.documents, **self.documents},
-            overlays=self.overlays,
+            header=renamed_file(period.header, names),
+            overlays=overlays,
+            own_people=defined_in(overlays, "people"),
+            own_sources=defined_in(overlays, "sources"),
             polity=polity,
             gap=self._gap(polity, days),
         )
-        return renamed_period(period, corrected_names(polity.added))
+        is_elected = period.opens_with_election and not days.is_day_by_day
+        period = replace(period, starts_afresh=period.starts_afresh or is_elected)
+        return replace(period, read_snapshot=partial(self._snapshot, period))
 
-    def _open(self, polity: Polity, days: DayRange) -> Period:
-        """Return the period of ``days`` with its header in ``polity``, and the library's events."""
-        folder = self.base.read_period
-        if not isinstance(folder, PolityFolder):  # a self-contained file states its own header
-            return self.base.period(days.id)
-        if days.id not in self.derived:
-            self.derived[days.id] = self._derive(folder, polity, days)
-        document = self.derived[days.id]
-        return folder.build(polity, days, document) if document else self.base.period(days.id)
+    def _snapshot(self, period: Period) -> Any:
+        """Return the state on the eve of a ``period``, as plain data."""
+        if self.opens_otherwise(period):
+            return self.snapshots[period.id]
+        return self._base_snapshot(period)
 
-    def _derive(self, folder: PolityFolder, polity: Polity, days: DayRange) -> Document | None:
-        """Return the header of the range ``days`` in ``polity``; None if it is as in ``base``."""
-        if days not in self.base.ranges:
-            return folder.derive_document(polity, days)
-        if not self._may_open_otherwise(polity, days):
+    def _base_snapshot(self, period: Period) -> Any:
+        """Return the state on that eve without users' events; None if no range begins there."""
+        original = self.base.period_on(period.begins)
+        if (original.begins, original.starts_afresh) != (period.begins, period.starts_afresh):
             return None
-        original = self.base.period(days.id)
-        document = folder.derive_document(polity, days)
-        return None if PeriodFile.model_validate(document.data) == original.file else document
+        if original.read_snapshot:
+            return original.read_snapshot()
+        return dump_snapshot(original.state_before, self.base)
 
-    def _may_open_otherwise(self, polity: Polity, days: DayRange) -> bool:
-        """Return whether users' events may have changed the header of the range ``days``.
+    def opens_otherwise(self, period: Period) -> bool:
+        """Return whether users' events have changed the state on the eve of a ``period``."""
+        if period.id not in self.snapshots:
+            snapshot = None
+            if self._may_open_otherwise(period):
+                snapshot = dump_snapshot(replay_before(period), period.polity)
+            is_same = snapshot is None or snapshot == self._base_snapshot(period)
+            self.snapshots[period.id] = None if is_same else snapshot
+        return self.snapshots[period.id] is not None
 
-        They may if the previous range has such an event, or has a changed header itself.
-        """
-        if days == polity.ranges[0] or all(day > days.begins for day in polity.changed_days):
+    def _may_open_otherwise(self, period: Period) -> bool:
+        """True if the previous range has a user's event, or itself opens otherwise."""
+        polity = period.polity
+        if period.begins <= polity.begins:
             return False
-        previous = polity.period_on(days.begins - ONE_DAY)  # this also enters it in ``derived``
-        is_touched = any(previous.begins <= day <= days.begins for day in polity.changed_days)
-        return is_touched or self.derived[previous.id] is not None
+        if (
+            not corrected_names(polity.added)
+            and min(polity.changed_days, default=date.max) > period.begins
+        ):
+            return False
+        previous = polity.period_on(period.begins - ONE_DAY)
+        is_touched = any(previous.begins <= day <= period.begins for day in polity.changed_days)
+        return is_touched or bool(corrected_names(polity.added)) or self.opens_otherwise(previous)
 
     def _gap(self, polity: Polity, days: DayRange) -> RecordGap:
         """Return the days of which only users' events are known, as the range ``days`` opens.
@@ -160,7 +172,7 @@ class OverlayReader:
         They run from the end of the library's record to the last added event that is no note. A
         user's "nothing else has happened" in an earlier range moves their start.
         """
-        if not self.base.period_on(date.max).file.as_of:
+        if not self.base.period_on(date.max).header.as_of:
             return NO_GAP  # a self-contained file that claims to be whole
         complete_until, last_news = self.base.ends, date.min
         for entry in polity.added:
@@ -214,7 +226,7 @@ def dump_merged(polity: Polity) -> Data:
             name: replace(document, data={}).to_data()
             for name, document in reader.documents.items()
         },
-        "derived": {name: item and item.to_data() for name, item in reader.derived.items()},
+        "snapshots": reader.snapshots,
         "added": [
             (entry.overlay, entry.index, entry.event.to_data(), entry.replaced)
             for entry in polity.added
@@ -231,7 +243,7 @@ def restore_merged(base: Polity, data: Data) -> Polity:
         without_overlays(base),
         {name: OverlayFile.model_validate(file) for name, file in data["overlays"].items()},
         {name: Document.from_data(item) for name, item in data["documents"].items()},
-        {name: item and Document.from_data(item) for name, item in data["derived"].items()},
+        data["snapshots"],
     )
     added = []
     for overlay, index, fields, position in data["added"]:

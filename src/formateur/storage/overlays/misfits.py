@@ -4,15 +4,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import zip_longest
+from typing import cast
 
 from formateur.errors import Problem, RecordError
-from formateur.record.derived.opening import is_opening_event
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.merged_events import MergeStatus
 from formateur.record.model.ranges import ONE_DAY, DayRange
 from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.storage.checks.validation import raise_on_errors, record_problems
+from formateur.storage.overlays.log import OverlayReader
 from formateur.storage.overlays.overlay import PendingEvent
 from formateur.voting.references import find_references
 
@@ -58,18 +59,19 @@ def _changed_periods(polity: Polity, base: Polity) -> Iterator[Period]:
             elections = _opening_elections(period, following, base)
             period = replace(period, entries=(*period.entries, *elections))
         is_trusted = days in base.ranges and period.documents[""].shipped
-        if not (is_trusted and period == base.period(days.id)):
+        is_same = is_trusted and period == base.period(days.id)
+        if not is_same or cast("OverlayReader", polity.read_period).opens_otherwise(period):
             yield period
 
 
 def _opening_elections(period: Period, following: DayRange, base: Polity) -> list[Entry]:
     """Return the users' elections that open the ``following`` range, to be checked in ``period``.
 
-    One that corrects the election of other houses is left to the header that is derived from it.
+    One that corrects the election of other houses is checked with the seats of its own range.
     """
     elections = []
     for entry in period.polity.added:
-        if not is_opening_event(entry, following):
+        if not following.opens_with(entry):
             continue
         houses = period.constitution.on(entry.day).chambers.keys()
         if not entry.replaced or houses == base.on(entry.day).procedure.chambers.keys():

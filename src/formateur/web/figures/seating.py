@@ -217,7 +217,7 @@ class Seating:
 
     def _position(self, party: str) -> float:
         """Return where the record seats a ``party`` or its bloc, or its left-right position."""
-        if seating := self.situation.period.file.seating:
+        if seating := self.situation.period.header.seating:
             blocs = [bloc.id for bloc in self.situation.blocs.values() if party in bloc.members]
             places = [seating.index(actor) for actor in (party, *blocs) if actor in seating]
             return places[0] if places else len(seating)

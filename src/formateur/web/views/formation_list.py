@@ -56,7 +56,7 @@ def _work_out(polity: Polity) -> list[ListedFormation]:
     listed, name = [], str(place_cells(polity)["name"])
     for formation in polity.formations():
         rows = _wait_row(formation, name), _json_row(formation)
-        listed.append(ListedFormation(formation.id, formation.file.title, *rows))
+        listed.append(ListedFormation(formation.id, formation.header.title, *rows))
     return listed
 
 
@@ -69,7 +69,7 @@ def _wait_row(formation: Period, name: str) -> WorldRow | None:
     outcome, last_day = "formed", wait["to"]
     if last_day is None:
         outcome, last_day = (
-            ("open", OPEN_END) if formation.file.as_of else ("none", str(formation.ends))
+            ("open", OPEN_END) if formation.header.as_of else ("none", str(formation.ends))
         )
     days = wait["days"]
     cabinet = awaited_cabinet(formation, date.fromisoformat(wait["from"]))
@@ -117,7 +117,7 @@ def _json_row(formation: Period) -> dict[str, Any] | None:
         "to": wait["to"] or formation.ends.isoformat(),
         "days": wait["days"],
         "ended": wait["to"] is not None,
-        "open": wait["to"] is None and formation.file.as_of is not None,
+        "open": wait["to"] is None and formation.header.as_of is not None,
         "votes": ", ".join(failures),
         "seats": seat_bar(Seating(count, first_day)) if count else [],
     }

@@ -360,7 +360,7 @@ class EventForm:
         return {key: self.situation.name(key) for key in sorted(seats, key=lambda key: -seats[key])}
 
     def _people(self) -> list[str]:
-        names = {person.name for person in self.situation.period.people.values()}
+        names = {person.name for person in self.situation.people.values()}
         for key in self.parties:
             names.update(self.situation.parties[key].leaders)
         return sorted(names)

@@ -1,0 +1,118 @@
+"""What ends because nobody watches it. ``lapses.py`` has the rules for pledges.
+
+A formation is followed day by day. Around it the record has only elections, seats and governments,
+and for some early years only who led. It would not tell that a court had ruled or a speaker had
+resigned, so an answer must not claim that neither happened.
+
+These things end where the coverage changes, where other rules come into force, and at an election
+outside the followed days (`Period.starts_afresh`). From one followed day to the next nothing does.
+
+===================================  ===========================================================
+what ends                            because the record would not show
+===================================  ===========================================================
+pending steps and their deadlines    the step being taken
+candidates, sittings, deals to come  the vote on them
+rulings, bars, challenges, disputes  the appeal or the settlement
+offices, but for the two heads       their next holder
+what a file says of a party, and of  a new leader; a custom being broken
+customs and of a bloc's size
+blocs, at an election or formation   that they have split, unless a pledge still names them
+parties without seats, and people    that they have left politics, unless something names them
+seats and cabinet, in leaders' years the next election
+===================================  ===========================================================
+"""
+
+from dataclasses import replace
+
+from formateur.record.model.event import Subject
+from formateur.record.model.schema import split_of
+from formateur.record.replay.deadline_watch import DeadlineWatch
+from formateur.record.replay.overtaken import end_followed_pledges
+from formateur.record.state.gaps import NO_GAP
+from formateur.record.state.situation_parts import Cabinet
+lazy from formateur.record.period import Period
+lazy from formateur.record.replay.builder import StateBuilder
+
+
+def end_before(following: Period, builder: StateBuilder) -> None:
+    """End what does not outlast the last day of ``builder``, as the ``following`` range begins."""
+    is_one_formation = following.is_day_by_day and not following.starts_afresh
+    if following.opens_with_election or not is_one_formation:
+        builder.begin_journal()
+    builder.advance(following.begins)
+    if following.starts_afresh or builder.gap.last_step is None:
+        builder.gap = NO_GAP
+    if not following.starts_afresh:
+        return
+    if builder.period.is_day_by_day and not following.is_day_by_day:
+        end_followed_pledges(builder)
+    if Subject.HEAD_OF_STATE not in builder.basis:  # only a header has named them
+        builder.head_of_state = None
+    end_steps(builder)
+    builder.state = replace(builder.state, holders={})
+    builder.candidates, builder.withdrawn, builder.sittings = {}, {}, []
+    builder.rulings, builder.barred, builder.suspended = [], {}, {}
+    builder.contests, builder.disputes, builder.claims, builder.customs = [], [], {}, ()
+    builder.incoming, builder.outgoing, builder.deal = Cabinet(), Cabinet(), None
+    if builder.period.is_day_by_day and following.polity.has_only_leader(following.begins):
+        _end_parliament(builder)
+
+
+def end_steps(builder: StateBuilder) -> None:
+    """End the pending steps and their deadlines; a government that is awaited still is."""
+    builder.state, builder.deadline_watch = builder.state.without_steps(), DeadlineWatch()
+
+
+def _end_parliament(builder: StateBuilder) -> None:
+    """Keep only who leads, since the election that replaces the rest is not on record."""
+    kept = (Subject.GOVERNMENT, Subject.HEAD_OF_STATE)
+    builder.basis = {subject: entry for subject, entry in builder.basis.items() if subject in kept}
+    builder.state = replace(builder.state, election_day=None, dissolution=None)
+    builder.cabinet = replace(builder.cabinet, parties=(), support=())
+    builder.seats, builder.vacant = {key: split_of(0) for key in builder.seats}, split_of(0)
+    builder.leaders, builder.election_count = {}, None
+    builder.commitments, builder.blocs = {}, {}
+
+
+def forget_unnamed(builder: StateBuilder) -> None:
+    """Keep the blocs, parties, people and sources that the state names, after a day's election."""
+    period, situation, cabinet = builder.period, builder.situation(), builder.cabinet
+    builder.commitments = dict(situation.commitments)  # without those whose last day has passed
+    builder.cabinet = replace(
+        cabinet,
+        parties=situation.parties_of(cabinet.parties),
+        support=situation.parties_of(cabinet.support),
+        opposition=tuple(filter(situation.seats_of, cabinet.opposition)),
+        unknown=tuple(filter(situation.seats_of, cabinet.unknown)),
+    )
+    if period.is_day_by_day or period.opens_with_election:
+        blocs, builder.blocs = builder.blocs, {}
+        for entry in builder.standing_entries():
+            if entry.overlay or entry.event.kind in ("commits", "changes"):
+                names = (item.name for item in entry.references)
+                builder.blocs |= {name: blocs[name] for name in names if name in blocs}
+
+    named, lasting = {head.who for head in builder.state.heads}, {*builder.leaders}
+    for entry in builder.standing_entries():
+        named.update(item.name for item in entry.references)
+        if entry.event.kind in ("commits", "changes") or entry.what.fate:
+            lasting.update(item.name for item in entry.references)
+    lasting.update(situation.parties_of((*cabinet.parties, *cabinet.support, *builder.blocs)))
+    for key in filter(situation.seats_of, situation.parties):
+        lasting.update((key, *situation.parties[key].follows))
+    if situation.is_counting:
+        lasting.update(item.name for entry in period.opening_entries for item in entry.references)
+    renamed = {getattr(entry.what, "renames", None) for entry in period.polity.added}
+    parties = {}
+    for key in sorted(builder.parties, key=lambda key: -situation.lower_seats_of(key)):
+        party, recorded = builder.parties[key], period.polity.file.parties.get(key)
+        if recorded and key not in renamed:
+            is_regrouped = party.group and not recorded.group
+            party = recorded.model_copy(update={"group": party.group}) if is_regrouped else recorded
+        if key in lasting:
+            parties[key] = party
+    builder.parties = parties
+    named |= builder.profile_sources()
+    builder.named_people = {key: who for key, who in builder.named_people.items() if key in named}
+    cited = builder.cited.items()
+    builder.cited = {key: source for key, source in cited if key.rpartition("/")[2] in named}
