@@ -10,9 +10,10 @@ from formateur.analysis.goals.vote_menu import countable_votes
 from formateur.forecasting.prediction import Prediction
 from formateur.history.succession import polities
 from formateur.record.catalog.library import RECORD_DATE
+from formateur.record.events import BlocChange
 from formateur.storage.files import load_or_library
 from formateur.web.addresses import published_days
-from formateur.web.search import main_entries, other_entries
+from formateur.web.search import main_entries, matching_entries, other_entries
 from formateur.web.search_names import polity_names
 from formateur.web.search_places import place_contents
 from formateur.web.views.polity_page import PolityPage
@@ -27,6 +28,21 @@ def test_everybody_whom_the_record_defines_is_in_the_index() -> None:
         for formation in polity.formations():
             people += formation.people.values()
         assert {(polity.id, person.name) for person in people} - indexed == set()
+
+
+def test_every_party_and_bloc_of_earlier_years_is_in_the_index_under_all_its_names() -> None:
+    indexed = {(entry.polity, name) for entry in other_entries() for name in entry.names}
+    for polity in polities():
+        names = {entry.what.name for entry in polity.log if isinstance(entry.what, BlocChange)}
+        for party in polity.file.parties.values():
+            if not party.independents:
+                names |= {party.name, *(former.name for former in party.former_names)}
+        assert {(polity.id, name) for name in names if name} - indexed == set()
+
+
+def test_a_party_that_is_gone_leads_to_its_last_year() -> None:
+    (entry,) = [entry for entry in matching_entries("bavaria party") if entry.polity == "germany"]
+    assert (entry.kind, entry.address) == ("Party", "germany.html#governments-1949")
 
 
 @pytest.mark.parametrize("polity_id", ["britain", "iraq", "saudi-arabia", "switzerland"])

@@ -11,7 +11,7 @@ from formateur.constitution.step_text import is_deputy_step
 from formateur.formatting import capitalize
 from formateur.history.succession import cabinets, person_of
 from formateur.record.derived.patron_acts import patron_acts
-from formateur.record.events import Act, Incident, PutForward
+from formateur.record.events import Act, BlocChange, Incident, PutForward
 from formateur.record.period import Formation
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
@@ -54,7 +54,7 @@ class PolityNames(BaseModel, frozen=True):
     leaders, past_leaders
         Pairs: the office and the name of who holds it; a name and the first day of their cabinet.
     in_formations, people
-        The actors of its formations, the latest first; and the people of its own file.
+        The actors of its formations, the latest first; and the actors of its whole log.
     events
         By a person's name, the formations whose events name them, the most often first.
     """
@@ -90,7 +90,7 @@ def _read(polity: Polity) -> dict[str, Any]:
         "parties": list(_parties(today)),
         "past_leaders": list(_past_leaders(polity)),
         "in_formations": list(_formation_actors(polity)),
-        "people": list(_people(polity)),
+        "people": list(_logged_actors(polity)),
         "events": _formations_by_person(polity),
     }
 
@@ -176,20 +176,23 @@ def _named_in_events(formation: Formation) -> Iterator[str]:
                 yield from (name for name in people.values() if name in text)
 
 
-def _people(polity: Polity) -> Iterator[PastActor]:
-    last_days = _last_mentions(polity)
-    for key, person in polity.file.people.items():
-        names = _spellings(person.model_dump())
-        if day := last_days.get(key):
-            yield PastActor("Politician", names, (polity.ends - day).days, year=str(day.year))
-        else:
-            yield PastActor("Politician", names, None)
-
-
-def _last_mentions(polity: Polity) -> dict[str, date]:
-    """Return the last day on which the history of a ``polity`` refers to each id."""
-    days = {}
-    for entry in polity.history:
+def _logged_actors(polity: Polity) -> Iterator[PastActor]:
+    """Yield the people, parties and blocs of all years, each with the last that names it."""
+    actors: list[tuple[str, str, BaseModel]] = []
+    actors += [("Politician", key, person) for key, person in polity.file.people.items()]
+    for key, party in polity.file.parties.items():
+        if not party.independents:
+            actors.append(("Party", key, party.on(date.max)))  # with its former names
+    last_days = {}
+    for entry in polity.log:
+        if isinstance(bloc := entry.what, BlocChange) and bloc.forms and bloc.name:
+            actors.append(("Bloc", bloc.forms, bloc))
+            last_days[bloc.forms] = entry.day
         for reference in find_references(entry.what):
-            days[reference.name] = entry.day
-    return days
+            last_days[reference.name] = entry.day
+    for kind, key, actor in actors:
+        names = _spellings(actor.model_dump())
+        if day := last_days.get(key):
+            yield PastActor(kind, names, (polity.ends - day).days, year=str(day.year))
+        else:
+            yield PastActor(kind, names, None)
