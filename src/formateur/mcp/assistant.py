@@ -31,9 +31,9 @@ from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Quotations, Table, cite
-from formateur.report.listings.event_list import events_report
 from formateur.report.listings.newer_reports import with_newer_reports
 from formateur.report.listings.stale import stale_report
+from formateur.report.timeline.event_list import events_report
 from formateur.scenarios.scenario import Scenario
 from formateur.spelling import normalize_name
 from formateur.storage.files import load_or_library
@@ -198,15 +198,21 @@ class Assistant:
         return self._answer(replace(report, sections=tuple(kept)), situation)
 
     def events(
-        self, place: str, day: dt.date | None = None, about: str = "", assumptions: Assumptions = ()
+        self,
+        place: str,
+        day: dt.date | None = None,
+        about: str = "",
+        assumptions: Assumptions = (),
+        since: dt.date | None = None,
+        limit: Annotated[int, Field(ge=1, le=MAX_ROWS)] = MAX_LINES,
     ) -> Result:
-        """The latest votes, pledges and rulings up to a day, and the ids of those in force.
+        """Votes, pledges and rulings of all years up to a day, and the ids of those in force.
 
-        about: only those with these terms.
+        about: a person, party or words.
         """
         scenario = _assume(_load_situation(place, day), assumptions)
-        report = mark_if_assumed(events_report(scenario.after, about), scenario)
-        return self._answer_under(report, scenario)
+        report = events_report(scenario.after, about, since or dt.date.min, limit)
+        return self._answer_under(mark_if_assumed(report, scenario), scenario)
 
     def compare(
         self,

@@ -39,6 +39,7 @@ INSTRUCTIONS = (
 )
 
 
+OPTIONAL_DAY = [{"format": "date", "type": "string"}, {"type": "null"}]
 MAX_ERROR = 8_000  # characters
 MAX_TEXT, MAX_VALUES = 500, 500  # characters of one text, and values in all arguments of a call
 
@@ -55,6 +56,9 @@ class StrictServer(MCPServer):
                 if not argument.get("default", True):
                     del argument["default"]  # it says nothing, and an assistant would pay for it
                 argument.get("items", {}).pop("discriminator", None)  # each kind names itself
+                if argument.get("anyOf") == OPTIONAL_DAY:  # the same in fewer words
+                    del argument["anyOf"]
+                    argument |= {"format": "date", "type": ["string", "null"]}
             if "sections" in (tool.output_schema or {}).get("properties", ()):
                 tool.input_schema["properties"]["page"] = {"type": "integer"}
                 tool.input_schema["properties"]["compact"] = {"type": "boolean"}

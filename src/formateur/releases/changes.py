@@ -90,9 +90,8 @@ def _topics(topics: Mapping[str, str], files: Sequence[str]) -> list[str]:
 def _events(polity: Polity) -> Events:
     """Return a polity's events by their day and what happened, oldest first."""
     entries = list(polity.log)
-    for days in polity.ranges:
-        if days.is_day_by_day:
-            entries += polity.period(days.id).entries
+    for formation in polity.formations():
+        entries += formation.entries
     entries.sort(key=lambda entry: entry.order)
     return {(entry.day, repr(entry.what)): entry for entry in entries}
 

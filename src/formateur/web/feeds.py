@@ -20,7 +20,7 @@ from formateur.report.timeline.follow import (
     Evening,
     FollowedCountry,
     describe_coverage,
-    evenings_backwards,
+    evenings_between,
 )
 from formateur.web.addresses import FEED_PREFIX, news_address
 from formateur.web.render import templates
@@ -56,7 +56,7 @@ def latest_news(followed: Sequence[FollowedCountry]) -> Iterator[NewsItem]:
 
 
 def _evenings_backwards(country: FollowedCountry) -> Iterator[NewsItem]:
-    for evening in evenings_backwards(country.latest.period.polity, country.until):
+    for evening in evenings_between(country.latest.period.polity, last=country.until):
         yield NewsItem(country, evening)
 
 

@@ -6,6 +6,7 @@ from concurrent.futures import Executor
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import chain, groupby
+from operator import attrgetter, itemgetter
 from typing import Any
 
 from formateur.analysis.queries import analyze
@@ -43,6 +44,7 @@ from formateur.report.timeline.follow import (
     Evening,
     FollowedCountry,
     describe_coverage,
+    evenings_between,
     evenings_of,
     last_known_dates,
 )
@@ -50,6 +52,7 @@ from formateur.report.wording.assemble import build_report
 from formateur.storage.polity_cache import cached_for_polity
 
 DAYS_PER_JOB = 12
+MIN_DAYS = 10  # with news, in a timeline outside a formation
 MIN_LINES = 3  # of one country, where there are several
 MAX_NAMED = 5
 WEEK = timedelta(days=7)
@@ -64,6 +67,8 @@ def timeline_report(
     use_cache: bool = False,
 ) -> Report:
     """Return one line for each event of a period that mattered, and what it changed.
+
+    Outside a formation, it reaches back until it has at least `MIN_DAYS` days with news.
 
     Parameters
     ----------
@@ -88,7 +93,8 @@ def timeline_report(
     jobs = [(bare, days[start : start + DAYS_PER_JOB], with_answers) for start in starts]
 
     def compute() -> list[Row]:
-        return list(chain.from_iterable(JobRunner.wrap(executor).map(_timeline_job, jobs)))
+        results = list(chain.from_iterable(JobRunner.wrap(executor).map(_timeline_job, jobs)))
+        return results if period.is_day_by_day else _reach_back(last, results, with_answers)
 
     if use_cache:
         results = cached_row(f"{period.id}.timeline", period.polity.id, compute)
@@ -97,25 +103,46 @@ def timeline_report(
     lines = [_load_line(line) for result in results for line in result["lines"]]
     years = groupby(lines, lambda line: line.date and line.date.year)
     sections = [Chronology("events", str(year), tuple(group)) for year, group in years]
-    table = Table("", [result["row"] for result in results], {}, topic="days")
+    table = Table("", [result["row"] for result in results if result["row"]], {}, topic="days")
     situation = last.situation
+    has_earlier = period.polity.begins < min(
+        [period.begins, *(line.date or date.max for line in lines)]
+    )
     return build_report(
         "timeline",
         situation,
         [Lead((last.outlook.summary,)), *sections, table if with_answers else None],
         last.outlook.assessment.pending,
+        method=[say_note("timeline-earlier")] if has_earlier else [],
     )
 
 
 def _timeline_job(period: Period, days: Sequence[date], with_answers: bool) -> list[Row]:
     """Return the timeline's lines for some days as plain data; one parallel job."""
-    results: list[Row] = []
-    for evening in evenings_of(replace(period)):
-        if evening.day in days:
-            shown = [line for line in evening.lines if line.is_on_timeline]
-            lines = [[str(evening.day), *map(_sentence_data, line.sentences)] for line in shown]
-            results.append({"lines": lines, "row": _answer_row(evening) if with_answers else {}})
-    return results
+    evenings = [evening for evening in evenings_of(replace(period)) if evening.day in days]
+    return [_evening_data(evening, with_answers) for evening in evenings]
+
+
+def _reach_back(last: Evening, results: list[Row], with_answers: bool) -> list[Row]:
+    """Add days of earlier periods to the ``results`` of the ``last``, until enough have news."""
+    for evening in evenings_between(last.period.polity, last=last.day):
+        if sum(bool(result["lines"]) for result in results) >= MIN_DAYS:
+            break
+        if evening.period.id != last.period.id:
+            results.append(_evening_data(evening, with_answers, is_earlier=True))
+    return sorted(results, key=itemgetter("day"))
+
+
+def _evening_data(evening: Evening, with_answers: bool, *, is_earlier: bool = False) -> Row:
+    """Return the lines of an ``evening`` as plain data, with its row of the table ``days``."""
+    lines = []
+    for line in filter(attrgetter("is_on_timeline"), evening.lines):
+        sentences: Sequence[Sentence] = line.sentences
+        if is_earlier:
+            sentences = [with_unique_ids(sentence, evening.period) for sentence in sentences]
+        lines.append([str(evening.day), *map(_sentence_data, sentences)])
+    row = _answer_row(evening) if with_answers and not evening.is_late else {}
+    return {"day": str(evening.day), "lines": lines, "row": row}
 
 
 def _sentence_data(sentence: Sentence) -> Row:
@@ -228,7 +255,7 @@ def cached_calendar(polity_id: str, *, with_own: bool = True) -> list[DatedLine]
 def _calendar_rows(polity: Polity) -> list[Row]:
     rows: list[Row] = []
     for due in last_known_dates(polity):
-        sentence = _with_unique_ids(due.sentence, due.situation.period)
+        sentence = with_unique_ids(due.sentence, due.situation.period)
         rows.append({"when": due.to_line().when, "line": [str(due.day), _sentence_data(sentence)]})
     return rows
 
@@ -267,7 +294,7 @@ class NewsDigest:
     ) -> DatedLine:
         """Return a line with its place, and with ids that are unique in this report."""
         period = (evening or country.latest).period
-        sentences = [_with_unique_ids(sentence, period) for sentence in line.sentences]
+        sentences = [with_unique_ids(sentence, period) for sentence in line.sentences]
         place = country.title if len(self.followed) > 1 else None
         return replace(line, sentences=tuple(sentences), place=place)
 
@@ -293,7 +320,11 @@ class NewsDigest:
             first.title if is_single else phrase("timeline-countries", number=len(self.followed))
         )
         notes = describe_coverage(self.followed)
-        if is_single and kind == "news" and first.since < (begins := first.records[0].begins):
+        if (
+            is_single
+            and kind == "news"
+            and first.since < (begins := first.latest.period.polity.begins)
+        ):
             notes.append(say_note("timeline-begins", place=first.name, date=format_day(begins)))
         if not all(country.is_day_by_day for country in self.followed):
             notes += [say_note("timeline-only")] if kind == "news" else []
@@ -308,7 +339,7 @@ class NewsDigest:
         return replace(report, place=first.id, answer=answer)
 
 
-def _with_unique_ids(sentence: Sentence, period: Period) -> Sentence:
+def with_unique_ids(sentence: Sentence, period: Period) -> Sentence:
     """Return ``sentence`` with the id of its ``period`` before that of each source."""
     evidence = []
     for item in sentence.evidence:
@@ -336,7 +367,7 @@ def _summarize(followed: Sequence[FollowedCountry], since: str) -> list[Sentence
     if len(followed) == 1:
         return [
             *quiet,
-            _with_unique_ids(followed[0].latest.outlook.summary, followed[0].latest.period),
+            with_unique_ids(followed[0].latest.outlook.summary, followed[0].latest.period),
         ]
     groups: dict[str, list[FollowedCountry]] = {"formed": [], "fallen": [], "elected": []}
     for country in with_news:

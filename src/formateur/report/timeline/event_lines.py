@@ -229,7 +229,8 @@ class EventLineWriter(EventReader):
         """Word a line; it has a date of its own if it became known later, or has no exact day."""
         entry = entries[0]
         has_own_date = entry.known > entry.day or entry.event.observed
-        when = self.names.date_of(entry) if is_dated and has_own_date else None
+        told_on = self.situation.known
+        when = self.names.date_of(entry, told_on) if is_dated and has_own_date else None
         message = replace(news.draft, entries=(*entries, *news.draft.entries)).amend(date=when)
         if isinstance(entry.what, COMMITMENTS) and news.weight is Weight.PLEDGE:
             message = describe_pledges(entries, self.situation).amend(date=when)

@@ -4,14 +4,16 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, partial
-from itertools import chain
+from operator import attrgetter
 from typing import NamedTuple
 
 from formateur.errors import FormateurError
 from formateur.formatting import format_date
+from formateur.history.spans import entries_between, news_day, whole_log
 from formateur.record.catalog.countries import countries, country
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.model.event import Entry
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
@@ -34,9 +36,16 @@ class Evening:
     day: date
     entries: tuple[Entry, ...] = ()
 
+    @property
+    def is_late(self) -> bool:
+        """True if its events came out only after their period had ended."""
+        return bool(self.entries) and self.day > (self.period.header.until or date.max)
+
     @cached_property
     def situation(self) -> Situation:
-        """The situation at the end of that day."""
+        """The situation at the end of that day; if it `is_late`, of the day of its events."""
+        if self.is_late:
+            return self.period.on(max(self.entries[-1].day, self.period.begins), known=self.day)
         return self.period.on(self.day)
 
     @cached_property
@@ -84,11 +93,6 @@ class FollowedCountry:
     load: Callable[[], Polity]
     index: NewsIndex | None = None
 
-    @cached_property
-    def records(self) -> tuple[Period, ...]:
-        """The periods that cover those days."""
-        return tuple(self.load().periods(self.since, self.until))
-
     @property
     def is_day_by_day(self) -> bool:
         """True if the last of them is followed day by day."""
@@ -102,7 +106,7 @@ class FollowedCountry:
     @cached_property
     def latest(self) -> Evening:
         """The last of these evenings."""
-        return Evening(self.records[-1], self.until)
+        return Evening(self.load().period_on(self.until), self.until)
 
     @property
     def last_covered_day(self) -> date:
@@ -114,10 +118,8 @@ class FollowedCountry:
         """The evenings with news, the oldest first."""
         if self.index and self.index.last_news <= self.since:
             return ()
-        evenings = chain.from_iterable(map(evenings_of, self.records))
-        return tuple(
-            item for item in evenings if self.since < item.day <= self.until and item.lines
-        )
+        evenings = evenings_between(self.latest.period.polity, self.since + ONE_DAY, self.until)
+        return tuple(sorted((item for item in evenings if item.lines), key=attrgetter("day")))
 
     @property
     def lines(self) -> list[EventLine]:
@@ -141,14 +143,23 @@ class FollowedCountry:
         return [due for due in self.dates_by(self.until) if due.day < self.until]
 
 
-def evenings_of(period: Period) -> Iterator[Evening]:
-    """Yield the days on which an event became known, the opening election included."""
-    opening = (entry for entry in period.earlier if entry.day == period.begins)
+def evenings_of(period: Period, entries: Sequence[Entry] | None = None) -> list[Evening]:
+    """Return the days on which the events of a ``period``, or these ``entries``, became known."""
     days: dict[date, list[Entry]] = {}
-    for entry in (*opening, *period.entries):
-        day = min(max(entry.day, entry.fully_known, period.begins), period.header.until or date.max)
-        days.setdefault(day, []).append(entry)
-    return (Evening(period, day, tuple(days[day])) for day in sorted(days))
+    for entry in whole_log(period) if entries is None else entries:
+        days.setdefault(news_day(entry, period), []).append(entry)
+    return [Evening(period, day, tuple(days[day])) for day in sorted(days)]
+
+
+def evenings_between(
+    polity: Polity, first: date = date.min, last: date = date.max
+) -> Iterator[Evening]:
+    """Yield the evenings from ``last`` back to ``first``; periods are built on the way.
+
+    What came out only after its period had ended is yielded with that period.
+    """
+    for period, entries in entries_between(polity, first, last):
+        yield from (item for item in reversed(evenings_of(period, entries)) if item.day <= last)
 
 
 def evenings_until(situation: Situation) -> list[Evening]:
@@ -158,7 +169,7 @@ def evenings_until(situation: Situation) -> list[Evening]:
     """
     period = situation.period
     if evenings_of not in period.answers:
-        period.answers[evenings_of] = tuple(evenings_of(period))
+        period.answers[evenings_of] = evenings_of(period)
     return [evening for evening in period.answers[evenings_of] if evening.day <= situation.day]
 
 
@@ -183,14 +194,6 @@ def _require_order(since: date, until: date) -> None:
         raise FormateurError(f"--since: {since} is not before {until}; give an earlier day")
 
 
-def evenings_backwards(polity: Polity, until: date = date.max) -> Iterator[Evening]:
-    """Yield a polity's evenings up to a day, the latest first; periods are built on the way."""
-    for days in reversed(polity.ranges):
-        if days.begins <= until:
-            evenings = reversed([*evenings_of(polity.period(days.id))])
-            yield from (evening for evening in evenings if evening.day <= until)
-
-
 def news_index(polity_id: str, *, with_own: bool = True) -> NewsIndex:
     """Return the index of a polity's record; ``with_own`` events of the user, if there are any."""
     *days, is_day_by_day = cached_for_polity("news", polity_id, _index, with_own=with_own)
@@ -206,7 +209,7 @@ def last_known_dates(polity: Polity) -> list[UpcomingDate]:
 
 def _index(polity: Polity) -> NewsIndex:
     period = polity.period_on(date.max)
-    news = (evening.day for evening in evenings_backwards(polity) if evening.lines)
+    news = (evening.day for evening in evenings_between(polity) if evening.lines)
     dates = (due.day for due in last_known_dates(polity))
     return NewsIndex(
         polity.begins,

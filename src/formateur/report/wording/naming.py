@@ -128,12 +128,12 @@ class Names:
         name = describe_chamber(chamber or first, self.situation)
         return "Parliament" if name == "the Parliament" else name
 
-    def date_of(self, entry: Entry) -> str:
+    def date_of(self, entry: Entry, told_on: date | None = None) -> str:
         """Return when an event happened: *3 May*, or *by 3 May* if its day is not on record.
 
         In a message, ``ON($date)`` makes that *on 3 May* or *on or before 3 May*.
         """
-        day = self.day(entry.day)
+        day = format_day(entry.day, told_on or self.situation.day)
         return LatestDay(day) if entry.event.observed else day
 
     def day(self, day: date) -> str:

@@ -3,12 +3,13 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import cache
 from heapq import nlargest
 from itertools import islice
 
 from formateur.record.polity import Polity
 from formateur.report.document.messages import phrase
-from formateur.report.timeline.follow import FollowedCountry, evenings_of, follow, follow_all
+from formateur.report.timeline.follow import FollowedCountry, evenings_between, follow, follow_all
 from formateur.storage.files import load_or_library
 from formateur.web.addresses import FEED_PREFIX, NEWS_PAGES_SINCE, feed_address, published_days
 from formateur.web.feeds import NewsItem, atom, ics, latest_news
@@ -72,11 +73,10 @@ def polity_feeds(polity_id: str, today: date, url: str | None = None) -> Iterato
 
 def further_news_days(polity: Polity) -> Iterator[date]:
     """Yield the days to which `news_address` leads, apart from the `published_days`."""
-    for period in polity.periods(NEWS_PAGES_SINCE):
-        published = published_days(period)
-        for evening in evenings_of(period):
-            if evening.day >= NEWS_PAGES_SINCE and evening.day not in published and evening.lines:
-                yield evening.day
+    published = cache(published_days)
+    for evening in reversed([*evenings_between(polity, NEWS_PAGES_SINCE)]):
+        if evening.day not in published(evening.period) and evening.lines:
+            yield evening.day
 
 
 def follow_page(today: date) -> Iterator[tuple[str, str]]:

@@ -17,7 +17,7 @@ from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
 from formateur.report.timeline.follow import (
     Evening,
     countries_on_record,
-    evenings_backwards,
+    evenings_between,
     evenings_of,
 )
 from formateur.report.world.cells import place_cells
@@ -155,7 +155,7 @@ def _falls(polity: Polity, day: date) -> list[Item]:
 
 def _last_event(polity: Polity, day: date) -> Item | None:
     """Return the main news of the last evening that had any, however long before ``day``."""
-    for evening in evenings_backwards(polity, day):
+    for evening in evenings_between(polity, last=day):
         if evening.lines:
             return _news(evening, evening.main_news)
     return None

@@ -5,10 +5,10 @@ assistant-nearest-page = The link leads to the nearest page: it shows another da
 assistant-warning = Warning: { $text }
 assistant-no-seats = The seats are not on record, so no coalition can be counted.
 assistant-events = { SPELL($number) } { AGREE($number, one: "event is", other: "events are") } on record{ $is_cut ->
-    [yes] ; for the earlier ones, ask for an earlier day.
+    [yes] ; this lists only the latest { SPELL($limit) }. For more, raise the limit or ask for an earlier day.
    *[no] .
 }
-assistant-not-daily = This record is not kept day by day; 'find' lists the formations that are.
+assistant-not-daily = Only some formations are kept day by day, and 'find' lists them.
 assistant-doubt = This is uncertain.
 assistant-in-force = { $is_cut ->
     [yes] In force (the latest; narrow them with 'about')

@@ -48,6 +48,7 @@ timeline-upcoming = { $number ->
     [1] One date lies ahead: { $first }.
    *[other] The first of { SPELL($number) } dates ahead is { $first }.
 }
+timeline-earlier = Earlier events are left out. To see them, add --since and a year.
 timeline-begins = The record of { $place } begins on { $date }.
 timeline-coverage = { $number ->
     [all] The record ends

@@ -1,0 +1,41 @@
+"""The events of a span of days, from all of a polity's files."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from formateur.record.model.event import Entry
+from formateur.record.period import Period
+from formateur.record.polity import Polity
+
+
+def entries_between(
+    polity: Polity, first: date = date.min, last: date = date.max
+) -> Iterator[tuple[Period, list[Entry]]]:
+    """Yield each period, the latest first, with its events that became known within two days.
+
+    Both days count. The ids in an event are those of its period. A period that had ended before
+    ``first`` is read too, since what was secret then may have come out since.
+    """
+    for days in reversed(polity.ranges):
+        if days.begins <= last:
+            period, entries = polity.period(days.id), []
+            for entry in whole_log(period):
+                if max(entry.day, entry.known) <= last and news_day(entry, period) >= first:
+                    entries.append(entry)
+            yield period, entries
+
+
+def whole_log(period: Period) -> list[Entry]:
+    """Return all events of a ``period`` in order, also the election or count that opens it."""
+    polity, own = period.polity, {entry.key for entry in period.entries}
+    opening = []
+    for entry in period.earlier if polity.is_single_file else polity.log:
+        day = entry.day if polity.is_single_file else max(entry.day, polity.begins)
+        if day == period.begins and entry.key not in own:
+            opening.append(entry)
+    return [*opening, *period.entries]
+
+
+def news_day(entry: Entry, period: Period) -> date:
+    """Return the day by which all of an event of a ``period`` was known."""
+    return max(entry.day, entry.fully_known, period.begins)
