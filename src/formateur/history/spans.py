@@ -28,12 +28,11 @@ def entries_between(
 def whole_log(period: Period) -> list[Entry]:
     """Return all events of a ``period`` in order, also the election or count that opens it."""
     polity, own = period.polity, {entry.key for entry in period.entries}
-    opening = []
-    for entry in period.earlier if polity.is_single_file else polity.log:
-        day = entry.day if polity.is_single_file else max(entry.day, polity.begins)
-        if day == period.begins and entry.key not in own:
-            opening.append(entry)
-    return [*opening, *period.entries]
+    if polity.is_single_file:  # it has no history, but its header may have the election
+        opening = [entry for entry in period.earlier if entry.day == period.begins]
+    else:
+        opening = [entry for entry in polity.log if max(entry.day, polity.begins) == period.begins]
+    return [*(entry for entry in opening if entry.key not in own), *period.entries]
 
 
 def news_day(entry: Entry, period: Period) -> date:

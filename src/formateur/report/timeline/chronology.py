@@ -105,9 +105,8 @@ def timeline_report(
     sections = [Chronology("events", str(year), tuple(group)) for year, group in years]
     table = Table("", [result["row"] for result in results if result["row"]], {}, topic="days")
     situation = last.situation
-    has_earlier = period.polity.begins < min(
-        [period.begins, *(line.date or date.max for line in lines)]
-    )
+    first = min([period.begins, *(line.date for line in lines if line.date)])
+    has_earlier = not period.is_day_by_day and period.polity.begins < first
     return build_report(
         "timeline",
         situation,

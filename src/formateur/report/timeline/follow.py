@@ -145,8 +145,10 @@ class FollowedCountry:
 
 def evenings_of(period: Period, entries: Sequence[Entry] | None = None) -> list[Evening]:
     """Return the days on which the events of a ``period``, or these ``entries``, became known."""
+    if entries is None:
+        entries = whole_log(period)
     days: dict[date, list[Entry]] = {}
-    for entry in whole_log(period) if entries is None else entries:
+    for entry in entries:
         days.setdefault(news_day(entry, period), []).append(entry)
     return [Evening(period, day, tuple(days[day])) for day in sorted(days)]
 
