@@ -53,14 +53,13 @@ def release(formation: fm.Formation, last_day: date, without: Sequence[Entry] = 
     entries = tuple(e for e in formation.entries if e.day <= last_day and e not in without)
     undated = {"patrons": {}, "seating": ()}  # they may name a bloc that forms later
     header = formation.header.model_copy(update={"until": None, "as_of": last_day, **undated})
+    shortened = replace(formation, header=header, entries=entries, read_snapshot=None)
     polity = replace(
         formation.polity,
         file=formation.polity.file.model_copy(update={"as_of": last_day}),
         history=tuple(entry for entry in entries if entry.is_history),
         ranges=(DayRange(formation.id, formation.begins, is_day_by_day=True),),
-        read_period=lambda polity, _: replace(
-            formation, header=header, entries=entries, polity=polity
-        ),
+        read_period=lambda polity, _: replace(shortened, polity=polity),
     )
     polity.snapshots[formation.begins] = formation.state_before
     return polity

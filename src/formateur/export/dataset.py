@@ -135,7 +135,10 @@ def _blocs(situation: Situation) -> Iterator[Row]:
 def _people(situation: Situation) -> Iterator[Row]:
     """Yield the people mentioned by that day; later names would be hindsight."""
     holders = situation.state.holders
-    mentioned = {*situation.period.file.holders.values()}
+    mentioned = {
+        *situation.period.file.holders.values(),
+        situation.period.opening.state.heads[-1].who,
+    }
     mentioned.update(_strings_in(tuple(entry.what for entry in situation.entries)))
     for name, person in situation.people.items():
         if name in mentioned:

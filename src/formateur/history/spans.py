@@ -14,7 +14,7 @@ def entries_between(
     """Yield each period, the latest first, with its events that became known within two days.
 
     Both days count. The ids in an event are those of its period. A period that had ended before
-    ``first`` is read too, since what was secret then may have come out since.
+    ``first`` is read too if something that was secret then has come out since.
     """
     for days in reversed(polity.ranges):
         if days.begins <= last:
@@ -23,16 +23,18 @@ def entries_between(
                 if max(entry.day, entry.known) <= last and news_day(entry, period) >= first:
                     entries.append(entry)
             yield period, entries
+            if days.begins <= first and period.state_before["last_known"] < first:
+                return
 
 
 def whole_log(period: Period) -> list[Entry]:
     """Return all events of a ``period`` in order, also the election or count that opens it."""
-    polity, own = period.polity, {entry.key for entry in period.entries}
-    if polity.is_single_file:  # it has no history, but its header may have the election
-        opening = [entry for entry in period.earlier if entry.day == period.begins]
-    else:
-        opening = [entry for entry in polity.log if max(entry.day, polity.begins) == period.begins]
-    return [*(entry for entry in opening if entry.key not in own), *period.entries]
+    opening = period.opening_entries
+    if period.header.earlier:  # a self-contained file has no history
+        opening += tuple(
+            entry for entry in period.earlier if entry.day == period.begins and entry.index < 0
+        )
+    return [*opening, *period.entries]
 
 
 def news_day(entry: Entry, period: Period) -> date:

@@ -463,7 +463,7 @@ class Situation:
         """Days since the election, or since the record began if none is known; that day is 0."""
         return (self.day - (self.state.election_day or self.period.begins)).days
 
-    @property
+    @cached_property
     def valid_entries(self) -> tuple[Entry, ...]:
         """The ``entries`` that no court has annulled, oldest first, without mere background."""
         return tuple(entry for entry in self.entries if not (entry.annulled or entry.is_background))
@@ -608,6 +608,8 @@ class Situation:
             return self.people[actor].name
         if actor in self.procedure.offices:
             return self.procedure.offices[actor].name
+        if party := self.period.known_parties.get(actor):  # an old count may name one that is gone
+            return party.on(self.day).label
         return actor.replace("_", " ")
 
     def sources_of(self, entry: Entry) -> dict[str, Source]:

@@ -130,10 +130,9 @@ class ThresholdCount:
                 margin += change * position.seats
         return margin >= 0
 
-    def weight_of(self, members: MemberRange, action: Action) -> int:
-        """Return what one of ``members`` adds by ``action``; 0 if they are of another group."""
-        weights = self._weights_by_members.get(members)
-        return weights[action] if weights else 0
+    def weights_of(self, members: MemberRange) -> Weights:
+        """Return what one of ``members`` adds by each action; 0 if they are of another group."""
+        return self._weights_by_members.get(members) or dict.fromkeys(Action, 0)
 
     @cached_property
     def _weights_by_members(self) -> dict[MemberRange, Weights]:
@@ -260,9 +259,10 @@ class VoteCount:
 
     def _vectors(self, members: MemberRange, actions: Iterable[Action]) -> frozenset[Vector]:
         """Return what one of ``members`` adds to the thresholds by each of ``actions``, or none."""
+        weights = [threshold.weights_of(members) for threshold in self.thresholds]
         vectors = set()
         for action in (Action.NO_SUPPORT, *actions):
-            vectors.add(tuple(item.weight_of(members, action) for item in self.thresholds))
+            vectors.add(tuple([by_action[action] for by_action in weights]))
         return frozenset(vectors)
 
     def passes_if(self, parties: Iterable[str], action: Action) -> bool:

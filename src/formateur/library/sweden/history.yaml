@@ -317,6 +317,10 @@ events:
     government: {head: lofven, party: s, cabinet: [s, mp], support: [c, l], name: Lofven III, ids: {parlgov: 1590}}
     sources: [parlgov, pti-in-the-2019-01-18]
     read_in: {pti-in-the-2019-01-18: [date, head, party, cabinet, support]}
+  - date: 2021-03-05
+    lifts: {id: l-not-relying-on-sd}
+    note: The party's board decides, by 13 votes to 10, to work for a centre-right government even if that depends on the Sweden Democrats.
+    sources: [bjereld-2021-03-05]
   - date: 2021-06-15
     count: {seats: {s: 100, m: 70, sd: 62, c: 31, v: 27, kd: 22, l: 19, mp: 16, kakabaveh: 1, ind: 1}}
     sources: [parlgov]
@@ -478,6 +482,7 @@ sources:
   sr-alliance-2006: {description: "Four parties adopt a common platform for 2006", publisher: "Sveriges Radio", url: "https://sverigesradio.se/sida/artikel.aspx?programid=2054&artikel=810412"}
   ppeg: {description: "PPEG, a data set of parties, presidents, elections and governments, version 2025v1", publisher: "Krause, Döring and Stoppe (2025)", url: "https://doi.org/10.7910/DVN/5OAH7P", via: {kind: copy, name: "GitHub", url: "https://github.com/popu-list/popu-list.github.io/blob/4663c001c6/Data/ppeg_parl_2025v1.csv"}}
   parlgov: {description: "Parliaments and governments database (ParlGov), development version", publisher: "Döring, Quaas, Hesse and Manow", url: "https://www.parlgov.org"}
+  bjereld-2021-03-05: {title: "Liberalerna öppnar dörren till SD. Vad händer nu?", publisher: "Ulf Bjereld", date: 2021-03-05, url: "https://ulfbjereld.blogspot.com/2021/03/liberalerna-oppnar-dorren-till-sd-vad.html"}
   riksdagen-2021-07-07: {description: "Löfven elected", publisher: "Sveriges riksdag", date: 2021-07-07, url: "https://www.riksdagen.se/sv/aktuellt/2021/jul/7/stefan-lofven-s-har-valts-till-statsminister/"}
   riksdagen-2021-11-29: {description: "Andersson approved as prime minister", publisher: "Sveriges riksdag", date: 2021-11-29, url: "https://www.riksdagen.se/sv/aktuellt/2021/nov/29/magdalena-andersson-godkandes-som-statsminister/"}
   archigos: {description: "Archigos 4.1, a data set of political leaders", publisher: "Goemans, Gleditsch and Chiozza (2009)", url: "http://www.ksgleditsch.com/archigos.html"}

@@ -176,7 +176,11 @@ class StateBuilder:
         self.applied: list[Entry] = []
         self.votes: list[HeldVote] = []
         self.lapses: list[Lapse] = []
-        self.commitment_versions: dict[tuple[str, int], Commitment] = {}
+        self.commitment_versions: dict[tuple[str, int], Commitment] = {
+            active.latest.key: active.commitment
+            for active in self.commitments.values()
+            if not active.is_from_deal
+        }
         self.forbidden: list[ForbiddenEvent] = []
         self.late_events: list[tuple[Entry, StartedDeadline]] = []
 

@@ -63,10 +63,12 @@ def _plain(row: Row) -> Row:
 
 
 def _events(situation: Situation) -> Iterator[DatedLine]:
-    """Yield the line of every event of the period so far, the latest first."""
-    for evening in reversed(evenings_until(situation)):
-        for line in reversed(evening.lines):
-            yield DatedLine(evening.day, format_day(evening.day), line.sentences)
+    """Return the line of every event of the period so far, the latest first."""
+    lines = []
+    for evening in evenings_until(situation):  # oldest first, so that each resumes the last
+        for line in evening.lines:
+            lines.append(DatedLine(evening.day, format_day(evening.day), line.sentences))
+    return reversed(lines)
 
 
 def _vote(held: HeldVote, situation: Situation) -> Row:

@@ -88,9 +88,8 @@ def timeline_report(
     """
     last = Evening(period, max(min(until or period.ends, period.ends), period.begins))
     days = [item.day for item in evenings_of(period) if item.day <= (until or date.max)]
-    bare = replace(period)  # its cached answers do not travel
     starts = range(0, len(days), DAYS_PER_JOB)
-    jobs = [(bare, days[start : start + DAYS_PER_JOB], with_answers) for start in starts]
+    jobs = [(period, days[start : start + DAYS_PER_JOB], with_answers) for start in starts]
 
     def compute() -> list[Row]:
         results = list(chain.from_iterable(JobRunner.wrap(executor).map(_timeline_job, jobs)))
@@ -118,7 +117,7 @@ def timeline_report(
 
 def _timeline_job(period: Period, days: Sequence[date], with_answers: bool) -> list[Row]:
     """Return the timeline's lines for some days as plain data; one parallel job."""
-    evenings = [evening for evening in evenings_of(replace(period)) if evening.day in days]
+    evenings = [evening for evening in evenings_of(period) if evening.day in days]
     return [_evening_data(evening, with_answers) for evening in evenings]
 
 
