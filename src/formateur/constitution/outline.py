@@ -280,7 +280,7 @@ def _add_citations(raw: dict[str, Any], outline: Outline) -> None:
             element["unchecked"] = True
 
 
-def complete_outline(outline: Mapping[str, Any], cite: str | None) -> dict[str, Any]:
+def complete_outline(outline: Mapping[str, Any]) -> dict[str, Any]:
     """Return a copy of an expanded outline with the defaults needed to pass file validation.
 
     Every step and motion gets a citation, and ties and failed presidential elections are repeated.
@@ -292,7 +292,7 @@ def complete_outline(outline: Mapping[str, Any], cite: str | None) -> dict[str, 
         completed["ends"]["dissolved"],
     ):
         if not element.get("cite"):
-            element["cite"] = f"see articles {cite}" if cite else "article not known"
+            element["cite"] = "article not known"
         if "tries" in element and not element["tries"]["then"]:
             del element["tries"]
         for ballot in element.get("ballots", ()):

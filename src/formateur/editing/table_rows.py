@@ -11,7 +11,6 @@ from formateur.record.catalog.countries import code_of, countries, country, near
 from formateur.storage.formats.cell_values import parse_last_day
 
 Cells = Mapping[str, str]
-NOT_CALLED = "not yet called"  # likewise, for the seats of an unfinished count
 COMMON_COLUMNS = ("country", "as_of", "source", "source_title", "source_publisher", "source_date")
 SEAT_COLUMNS = (
     "party", "seats", "members", "chamber", "election", "name", "short", "colour", "wikidata",

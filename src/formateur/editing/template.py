@@ -184,7 +184,7 @@ def _region_template(place: str, day: date) -> Template:
     country = place.title() if place.islower() else place
     raw = expand_outline(outline, country=country, chambers={}, office="Premier")
     raw["chambers"]["lower"]["members"] = FICTIONAL_MEMBERS
-    raw = _drop_empty({"format": FORMAT, **complete_outline(raw, None)})
+    raw = _drop_empty({"format": FORMAT, **complete_outline(raw)})
     del raw["ends"]["dissolved"]  # nothing leads there
     template = _fictional_template(name, Procedure.model_validate(raw), day)
     note = (

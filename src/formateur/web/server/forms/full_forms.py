@@ -158,7 +158,7 @@ class FullForm:
                 folded += self._controls(name, types[name])
         if CLEARS in self._words:
             choices = {name: self.label(name) or name for name in self._words[CLEARS]}
-            clears = self._choice_control(CLEARS, self.label(CLEARS) or "", "checkboxes", choices)
+            clears = self._choice_control(CLEARS, self.label(CLEARS) or "", choices)
             (shown if CLEARS in self.values else folded).append(clears)
         if folded:
             shown.append(FormField("", "More", "more", children=folded))
@@ -210,7 +210,7 @@ class FullForm:
             return FormField(name, label, "group", children=self._parts(path, field_type))
         if field_type.form == "list" and _is_ticked(field_type) and not self._has_parts(path):
             choices = self._choices(path, field_type.item)
-            return self._choice_control(path, label, "checkboxes", choices)
+            return self._choice_control(path, label, choices)
         if field_type.form in ("list", "map"):
             return FormField(name, label, "rows", children=self._rows(path, field_type))
         values = self._given(path) or [str(field_type.default or "")]
@@ -223,11 +223,9 @@ class FullForm:
         widget = "text" if field_type.form == "any" else field_type.form
         return FormField(name, label, widget, {}, values, is_required)
 
-    def _choice_control(
-        self, path: str, label: str, widget: str, choices: Mapping[str, str]
-    ) -> FormField:
+    def _choice_control(self, path: str, label: str, choices: Mapping[str, str]) -> FormField:
         ticked = self._given(path)
-        return FormField(PREFIX + path, label, widget, ticked_first(choices, ticked), ticked)
+        return FormField(PREFIX + path, label, "checkboxes", ticked_first(choices, ticked), ticked)
 
     def _parts(self, path: str, group: FieldType) -> list[FormField]:
         parts = []
