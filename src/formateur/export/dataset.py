@@ -5,7 +5,7 @@ What every column means stands in ``library/codebook.yaml``.
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from operator import itemgetter
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -21,9 +21,9 @@ from formateur.record.descriptions import describe_authors, describe_event, desc
 from formateur.record.events import BlocChange, DeadlineSet
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.period import Period
 from formateur.record.polity import Polity, named_period
-from formateur.record.replay.builder import StateBuilder
 from formateur.record.situation import Situation
 from formateur.report.document.codebook import columns_of, load_codebook
 from formateur.report.document.evidence import Evidence, is_any_unchecked
@@ -47,7 +47,6 @@ from formateur.report.wording.fact_evidence import (
 )
 from formateur.voting.scalars import FrozenModel
 
-A_DAY = timedelta(days=1)
 IDENTIFIERS = ("parlgov", "partyfacts", "wikidata")
 # Keys whose values name parts of the law or of the record, never an actor.
 NOT_ACTORS = frozenset(
@@ -519,12 +518,10 @@ def _history(period: Period) -> list[Situation]:
     for amendment in period.constitution.base.amendments:
         days.add(amendment.from_)
         if amendment.until:
-            days.add(amendment.until + A_DAY)
-    builder = StateBuilder(period, max(period.known, period.ends))
+            days.add(amendment.until + ONE_DAY)
+    known = max(period.known, period.ends)
     return [
-        builder.apply_until(day).situation()
-        for day in sorted(days)
-        if period.begins <= day <= period.ends
+        period.on(day, known=known) for day in sorted(days) if period.begins <= day <= period.ends
     ]
 
 
@@ -602,7 +599,7 @@ def _spans(situations: list[Situation], kind: TableKind) -> Iterator[Row]:
             if last is not None and row is not None and row.items() <= last.items():
                 continue  # nothing has changed, so the span goes on
             if last is not None:
-                last["until"] = iso_date(situation.day - A_DAY)
+                last["until"] = iso_date(situation.day - ONE_DAY)
             if row is not None:
                 spans.append({**row, "from": iso_date(situation.day), "until": None})
     for spans in by_key.values():

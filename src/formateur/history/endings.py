@@ -9,6 +9,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from formateur.constitution.procedure import Procedure
+from formateur.history.spans import formations_and_periods_of
 from formateur.history.succession import CabinetSpell, cabinets
 from formateur.record import events
 from formateur.record.model.event import Entry
@@ -126,10 +127,7 @@ def _procedural_acts(polity: Polity) -> Iterator[Ending]:
     steps = [
         entry for entry in polity.log if isinstance(entry.what, events.HeldBallot | events.Act)
     ]
-    for days in polity.ranges:
-        if not (days.is_day_by_day or any(entry.day in days for entry in steps)):
-            continue
-        period = polity.period(days.id)
+    for period in formations_and_periods_of(polity, steps):
         annulled = _annulled_names(period.entries)
         for entry in period.entries:
             cause = _cause_of(entry, polity) or _cause_in(entry, period.constitution.base)

@@ -1,6 +1,6 @@
 """The events of a span of days, from all of a polity's files."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 
 from formateur.record.model.event import Entry
@@ -25,6 +25,13 @@ def entries_between(
             yield period, entries
             if days.begins <= first and period.state_before["last_known"] < first:
                 return
+
+
+def formations_and_periods_of(polity: Polity, entries: Sequence[Entry]) -> Iterator[Period]:
+    """Yield the formations, and each other period that has one of some ``entries``, in order."""
+    for days in polity.ranges:
+        if days.is_day_by_day or any(entry.day in days for entry in entries):
+            yield polity.period(days.id)
 
 
 def whole_log(period: Period) -> list[Entry]:

@@ -37,11 +37,9 @@ def _cited_events(polity: Polity) -> Iterator[tuple[Event, list[Source]]]:
     """Yield every event of a polity's files, with its sources."""
     for entry in polity.corrected_history:
         yield entry.event, [polity.sources[name] for name in entry.event.sources]
-    for days in polity.ranges:
-        if days.is_day_by_day:
-            period = polity.period(days.id)
-            for event in period.header.events:
-                yield event, [period.sources[name] for name in event.sources]
+    for formation in polity.formations():
+        for event in formation.header.events:
+            yield event, [formation.sources[name] for name in event.sources]
 
 
 def _first_days(polity: Polity) -> Row:
@@ -73,7 +71,7 @@ def _row(polity: Polity) -> Row:
         "polity": polity.id,
         "name": as_heading(polity.name),
         **_first_days(polity),
-        "day_by_day": sum(days.is_day_by_day for days in polity.ranges),
+        "day_by_day": len(list(polity.formations())),
         "rules": rules,
         "has_decisions": all(map(procedure.decision, COMMON_DECISIONS)),
         "as_of": str(polity.ends),

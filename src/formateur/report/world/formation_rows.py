@@ -1,8 +1,8 @@
 """A polity's rows in the tables of patrons, pledges and ballots. Each row is of one day."""
 
-from collections.abc import Iterator
 from datetime import date, timedelta
 
+from formateur.history.spans import formations_and_periods_of
 from formateur.history.succession import source_ids
 from formateur.record.derived.patron_acts import PatronAct, patron_acts
 from formateur.record.descriptions import describe_terms, describe_vote
@@ -35,7 +35,7 @@ def formation_rows(polity: Polity) -> dict[str, list[WorldRow]]:
     [58]
     """
     tables: dict[str, list[WorldRow]] = {"patrons": [], "pledges": [], "ballots": []}
-    for period in _periods_with_rows(polity):
+    for period in formations_and_periods_of(polity, list(filter(_has_row, polity.log))):
         builder = StateBuilder(period, max(period.known, period.ends))
         found = {"patrons": [_patron_cells(act, period) for act in patron_acts(period)]}
         found["pledges"] = _replay_pledges(builder, period)
@@ -49,15 +49,9 @@ def formation_rows(polity: Polity) -> dict[str, list[WorldRow]]:
     return tables
 
 
-def _periods_with_rows(polity: Polity) -> Iterator[Period]:
-    """Yield the formations, and each other period with a pledge, vote or visit."""
-    days = []
-    for entry in polity.log:
-        if entry.event.kind in KINDS_WITH_ROWS or getattr(entry.what, "vote", None):
-            days.append(entry.day)
-    for span in polity.ranges:
-        if span.is_day_by_day or any(day in span for day in days):
-            yield polity.period(span.id)
+def _has_row(entry: Entry) -> bool:
+    """True for a pledge, a vote or a visit."""
+    return entry.event.kind in KINDS_WITH_ROWS or bool(getattr(entry.what, "vote", None))
 
 
 def _source_cells(sources: list[Source]) -> Cells:

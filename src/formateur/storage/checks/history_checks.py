@@ -13,7 +13,6 @@ from formateur.record.events import CabinetChange, Election, GovernmentChange, S
 from formateur.record.model.event import Entry
 from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Polity
-from formateur.record.replay.builder import StateBuilder
 from formateur.record.situation import Situation
 
 MAX_UNFOLLOWED_WAIT_DAYS = 240  # the library's longer waits are all followed day by day
@@ -23,17 +22,16 @@ MAX_VOTE_GAP = 0.15  # of the chamber; absences and independents account for les
 
 def history_warnings(polity: Polity, document: Document) -> Iterator[Problem]:
     """Yield a warning, at its place in the history's ``document``, for each doubtful event."""
-    for period in polity.periods():
-        builder, days = StateBuilder(period, period.known), polity.range_on(period.begins)
-        for entry in polity.history:
-            if entry.day not in days or polity.has_only_leader(entry.day):
-                continue
-            situation = builder.apply_until(entry.day).situation()
-            if not situation.composition().parties:
-                continue
-            path = ("events", entry.index, entry.event.kind)
-            for message in _doubts(entry, situation):
-                yield document.problem(path, message, key=True, warning=True)
+    for entry in polity.history:
+        if entry.day < polity.begins or polity.has_only_leader(entry.day):
+            continue
+        period = polity.period_on(entry.day)
+        situation = period.on(entry.day, known=period.known)
+        if not situation.composition().parties:
+            continue
+        path = ("events", entry.index, entry.event.kind)
+        for message in _doubts(entry, situation):
+            yield document.problem(path, message, key=True, warning=True)
 
 
 def _doubts(entry: Entry, situation: Situation) -> Iterator[str]:

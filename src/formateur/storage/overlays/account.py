@@ -11,7 +11,7 @@ from formateur.formatting import format_date, sentence
 from formateur.record.descriptions import describe_event
 from formateur.record.model.event import Entry
 from formateur.record.model.merged_events import MergedEvent
-from formateur.record.model.ranges import DayRange
+from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.storage.formats.yaml_edit import to_yaml_line
@@ -25,8 +25,7 @@ def describe_events(
     """Yield what became of each event, with the names that the merged ``polity`` has."""
 
     @cache
-    def at_end_of(days: DayRange) -> Situation:
-        period = polity.period(days.id)
+    def at_end_of(period: Period) -> Situation:
         situation = period.on(period.ends, known=date.max)
         people, parties = (
             {**known.people, **situation.people},
@@ -36,7 +35,7 @@ def describe_events(
 
     for pending in events:
         entry, document = pending.entry, pending.overlay.document
-        situation = at_end_of(polity.range_on(max(entry.day, polity.begins)))
+        situation = at_end_of(polity.period_on(max(entry.day, polity.begins)))
         quoted = _quote(pending.other, situation)
         place = document.locate(document.problem(("events", pending.position), ""))
         yield MergedEvent(
