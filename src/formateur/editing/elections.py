@@ -17,7 +17,7 @@ from formateur.errors import FormateurError, ModelError
 from formateur.formatting import count, format_date, join_list, make_id
 from formateur.record.derived.election_counts import held_elections
 from formateur.record.events import BlocChange, Election, SeatsHeld
-from formateur.record.model.schema import Party, PolicyPosition, split_of
+from formateur.record.model.schema import Party, PolicyPosition, total_of, totals_by_party
 from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER, house_ids
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX
@@ -134,7 +134,7 @@ def read_election(
     holders = _SeatHolders(PartyMatcher.remembering(situation))
     seats = holders.seats_by_party(results)
     blocs = holders.split_joint_lists(seats)
-    total, chamber = sum(map(_count_seats, seats.values())), elected_chamber(situation)
+    total, chamber = sum(map(total_of, seats.values())), elected_chamber(situation)
     if not total:
         raise ModelError("no party has a seat; give the seats that each has won")
     size = members or (chamber.whole.members if chamber.parties else total)
@@ -231,8 +231,8 @@ class _SeatHolders:
         blocs = []
         for key, joint in [*self.new.items()]:
             members = [party for party in joint.predecessors if party in seats]
-            shared = sum(_count_seats(seats[party]) for party in members)
-            if len(members) > 1 and shared == _count_seats(seats[key]):
+            shared = sum(total_of(seats[party]) for party in members)
+            if len(members) > 1 and shared == total_of(seats[key]):
                 del seats[key], self.new[key]
                 bloc = {"forms": key, "name": joint.name, "article": joint.article}
                 blocs.append(drop_none(bloc) | {"members": members, "electoral": True})
@@ -254,7 +254,7 @@ def define_party(match: PartyMatch, matcher: PartyMatcher) -> Party:
 
 def _doubt_lists_apart(seats: Data, blocs: Sequence[Data], situation: Situation) -> Iterator[str]:
     """Ask about parties that have stood as one list before, if as such they would come first."""
-    won = {key: _count_seats(split) for key, split in seats.items() if key not in UNHELD}
+    won = {key: total_of(split) for key, split in seats.items() if key not in UNHELD}
     largest = max(won, key=won.__getitem__, default=None)
     changes = [entry.what for entry in situation.polity.log if isinstance(entry.what, BlocChange)]
     alliances = {change.bloc for change in changes if change.electoral}
@@ -267,10 +267,6 @@ def _doubt_lists_apart(seats: Data, blocs: Sequence[Data], situation: Situation)
                 f"{join_list(map(situation.name, members))} are counted apart, so they do not come "
                 f"first. Did they stand as one list? Then also give {bloc.name} {together}."
             )
-
-
-def _count_seats(seats: Any) -> int:
-    return sum(split_of(seats).values())
 
 
 def set_aside_unheld(result: Data) -> Data:
@@ -491,12 +487,7 @@ def doubt_repeated_result(before: Situation, after: Situation) -> list[str]:
     if len(held) < len(("previous", "new")) or not held[-1].result.seats:
         return []
     previous, new = held[-2:]
-    if _seats_won(new.result) != _seats_won(previous.result):
+    if totals_by_party(new.result.seats) != totals_by_party(previous.result.seats):
         return []
     day = format_date(previous.entry.day)
     return [f"These are the seats of the election of {day}. Is it the right column or table?"]
-
-
-def _seats_won(result: Election) -> dict[str, int]:
-    totals = {party: sum(split_of(won).values()) for party, won in result.seats.items()}
-    return {party: won for party, won in totals.items() if won}

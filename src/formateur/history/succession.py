@@ -26,7 +26,7 @@ from formateur.record.events import (
     SeatsHeld,
 )
 from formateur.record.model.event import Entry
-from formateur.record.model.schema import INTERIM_STATUSES, Party, Person, split_of
+from formateur.record.model.schema import INTERIM_STATUSES, Party, Person, split_of, total_of
 from formateur.record.polity import Polity
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.situation import Situation
@@ -176,7 +176,7 @@ def first_chamber_of(polity: Polity, result: Election | SeatsHeld) -> ChamberSea
         for key, number in split_of(split).items():
             if (key or parties[party].group) not in other_chambers:
                 seats[party] += number
-    members = seats.total() + sum(split_of(result.vacant).values()) + result.seats_not_called
+    members = seats.total() + total_of(result.vacant) + result.seats_not_called
     return ChamberSeats.of(seats, members, parties)
 
 

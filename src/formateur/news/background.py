@@ -23,7 +23,7 @@ from formateur.news.facts import CELLS, ballot_facts, deadline_arguments
 from formateur.news.text import ParsedText
 from formateur.record.descriptions import confidence_mark, describe_conditions
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.situation import Situation
+from formateur.record.situation import Situation, eve_of
 from formateur.record.state.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.report.document.messages import Name, format_day, join, phrase, say
 from formateur.report.document.sections import Sentence, Tag
@@ -83,8 +83,7 @@ def _find_vote(text: ParsedText, situation: Situation, day: date) -> _Vote | Non
     if recent:
         latest = [ballot for ballot in recent if ballot.day == recent[-1].day]
         ballot = decisive_ballot(latest, situation.procedure)
-        eve = max(ballot.day - timedelta(days=1), situation.period.begins)
-        analysis = analyze(situation.on(eve), "sitting")
+        analysis = analyze(eve_of(ballot.day, situation), "sitting")
         if analysis and analysis.question.votes[0].step != ballot.step:
             analysis = None
         return _Vote(text, situation, ballot.step, ballot.rule, ballot, analysis)

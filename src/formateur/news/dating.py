@@ -21,7 +21,7 @@ from formateur.news.quantities import find_quantities
 from formateur.news.text import ArticleSentence, parse_text
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Call, HeldBallot, LostSitting
-from formateur.record.model.schema import split_of
+from formateur.record.model.schema import total_of
 from formateur.record.period import Period
 from formateur.voting.references import find_references
 
@@ -197,7 +197,7 @@ class DayScorer:
         yield "counts_of_new_ballot", min(3, len(counts & (today.counts | yesterday.counts)))
         yield "counts_of_any_ballot_so_far", min(4, len(counts & so_far))
         named = [file.parties[party] for party in file.parties.keys() & self._text.ids]
-        seats = {sum(split_of(party.seats).values()) for party in named}
+        seats = {total_of(party.seats) for party in named}
         yield "party_seats", min(3, sum(number > SMALL_COUNT for number in seats & counts))
         yield from self._list_evidence_of_dates(day)
 

@@ -13,7 +13,7 @@ from formateur.constitution.step_text import step_label
 from formateur.news.quantities import Unit
 from formateur.record.descriptions import describe_event
 from formateur.record.events import ChamberDissolution, Commit, Contact
-from formateur.record.model.schema import split_of
+from formateur.record.model.schema import total_of
 from formateur.record.situation import Situation
 from formateur.record.state.chambers import build_composition
 from formateur.record.state.situation_parts import RecordedBallot
@@ -396,7 +396,7 @@ def _seat_facts(situation: Situation) -> Iterator[RecordedFigure]:
                 label = _label("seats-in-group", party=name, group=_name_group(situation, group))
                 yield variant(value=seats, label=label)
         if party := file.parties.get(actor):
-            won = sum(split_of(party.seats).values())
+            won = total_of(party.seats)
             if won != held.value:
                 yield variant(value=won, label=_label("seats-won", party=name))
             if party.before:

@@ -284,7 +284,7 @@ class Situation:
     @cached_property
     def eve(self) -> Situation:
         """The situation on the day before; on the first day of a period, on that day itself."""
-        return self.on(max(self.day - timedelta(days=1), self.period.begins))
+        return eve_of(self.day, self)
 
     @property
     def stage(self) -> str | None:
@@ -870,6 +870,11 @@ def awaited_election(situation: Situation) -> AwaitedElection | None:
     if dissolution and dissolution.election_due:
         return AwaitedElection(dissolution.election_due, None)
     return None
+
+
+def eve_of(day: date, situation: Situation) -> Situation:
+    """Return the situation before a ``day``, but none before the period of ``situation``."""
+    return situation.on(max(day - timedelta(days=1), situation.period.begins))
 
 
 def may_skip_steps(period: Period, day: date, tenure: Tenure) -> bool:

@@ -10,7 +10,7 @@ gives the cause:
 """
 
 from collections.abc import Sequence
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 from itertools import takewhile
 from typing import NamedTuple
@@ -31,7 +31,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record.events import Act
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.situation import Situation
+from formateur.record.situation import Situation, eve_of
 from formateur.record.state.situation_parts import RecordedBallot
 
 
@@ -258,7 +258,7 @@ def find_fall(situation: Situation) -> FallenGovernment | None:
     ballot, head = lost_confidence(situation), situation.government.head
     if ballot is None or head is None:
         return None
-    eve = situation.on(max(ballot.day - timedelta(days=1), situation.period.begins))
+    eve = eve_of(ballot.day, situation)
     if eve.government.head != head or (eve.government.acting and eve.day < ballot.day):
         return None  # the vote was on a government that was not yet in office
     return FallenGovernment(head, ballot.day, evidence=(ballot.entry,))

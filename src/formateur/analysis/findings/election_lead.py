@@ -21,7 +21,7 @@ from formateur.record.derived.party_sizes import (
 )
 from formateur.record.events.seats import SeatList
 from formateur.record.model.event import Entry, Subject
-from formateur.record.model.schema import Party, split_of
+from formateur.record.model.schema import Party, total_of
 from formateur.record.situation import Situation
 
 FRESH_DAYS = 14  # for which the result of an election is the news
@@ -213,7 +213,7 @@ def seats_won(situation: Situation) -> tuple[Mapping[str, int], int]:
         return chamber.parties, chamber.whole.members
     result = count.what
     if isinstance(result, SeatList) and (is_chamber_pending(situation) or not result.seats):
-        seats = {party: sum(split_of(won).values()) for party, won in result.seats.items()}
+        seats = {party: total_of(won) for party, won in result.seats.items()}
         return seats, result.members or chamber.whole.members
     if _have_members_moved(situation, count):
         chamber = situation.on(count.day, known=situation.known).composition()

@@ -12,7 +12,6 @@ the boycott. In Germany, two days after talks ended, no vote is in sight, and th
 
 import re
 from dataclasses import dataclass
-from datetime import timedelta
 from functools import cached_property
 from operator import attrgetter
 
@@ -74,7 +73,7 @@ from formateur.analysis.findings.waiting import (
 )
 from formateur.analysis.goals.candidates import mandate_holders
 from formateur.record.model.event import is_earlier
-from formateur.record.situation import Situation
+from formateur.record.situation import Situation, eve_of
 
 # Causes that only say what the record or the count lacks.
 ABSENCES = (NotOnRecord, NothingToCount, OpenRace)
@@ -229,7 +228,7 @@ class WaitReasons:
         appointed = self.situation.government.appointed
         if not isinstance(reason, AppointedHead) or appointed is None:
             return None
-        eve = self.situation.on(max(appointed - timedelta(days=1), self.situation.period.begins))
+        eve = eve_of(appointed, self.situation)
         fall = find_fall(eve)
         return fall if fall and (self.situation.day - fall.day).days <= RECENT_DAYS else None
 

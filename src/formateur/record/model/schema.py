@@ -276,6 +276,17 @@ def split_of(seats: Any) -> dict[str, int]:
     return {"" if key == LOWER else key: number for key, number in seats.items()}
 
 
+def total_of(seats: Any) -> int:
+    """Return the sum of a file's seats over all groups and chambers."""
+    return sum(split_of(seats).values())
+
+
+def totals_by_party(seats: Mapping[str, Any]) -> dict[str, int]:
+    """Return each party's `total_of` seats, without the totals that are 0."""
+    totals = {party: total_of(split) for party, split in seats.items()}
+    return {party: number for party, number in totals.items() if number}
+
+
 def membership(members: tuple[Member, ...]) -> dict[str, int | None]:
     """Map each party of a bloc to None if it is a member as a whole, else to its number in it."""
     numbers: dict[str, int | None] = {}

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from formateur.record import events
 from formateur.record.derived.party_sizes import sort_by_size
 from formateur.record.model.event import EventBody
-from formateur.record.model.schema import split_of
+from formateur.record.model.schema import total_of
 from formateur.report.document.messages import join
 from formateur.report.events.items import EventDay, News, Weight, news_item
 from formateur.report.wording.naming import Names
@@ -91,7 +91,7 @@ class NetSeatMove(NamedTuple):
     @classmethod
     def of(cls, move: events.SeatMove) -> NetSeatMove:
         """Sum up a move over all groups and chambers."""
-        totals = {party: sum(split_of(seats).values()) for party, seats in move.moves.items()}
+        totals = {party: total_of(seats) for party, seats in move.moves.items()}
         losers = [party for party, change in totals.items() if change < 0]
         winners = [party for party, change in totals.items() if change > 0]
         seats = sum(totals[party] for party in winners)

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import timedelta
 from itertools import takewhile
 
 from formateur.constitution.consequences import VotePurpose, is_formality, purpose_of
@@ -13,7 +12,7 @@ from formateur.record.derived.ministers import count_ministers, ministers_in
 from formateur.record.events import ConfidenceVote
 from formateur.record.events.votes import Announcement
 from formateur.record.model.event import EventBody
-from formateur.record.situation import Situation
+from formateur.record.situation import Situation, eve_of
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, phrase
 from formateur.report.document.sections import Sentence, Tag
@@ -133,7 +132,7 @@ def _with_ministers(message: Draft, ballot: RecordedBallot, situation: Situation
     approved, proposed = ministers_in(ballot.entry)
     since = situation.government.appointed
     is_in_office = since is not None and since < ballot.day and not situation.awaits_government
-    if is_in_office and not _eve_of(ballot, situation).awaits_government:
+    if is_in_office and not eve_of(ballot.day, situation).awaits_government:
         message = replace(message, key="news-more-ministers")
         message = message.amend(is_passed=is_passed, number=approved, approved=None, proposed=None)
         count = count_ministers(situation, ballot.entry)
@@ -152,14 +151,10 @@ def _is_on_proposed_cabinet(ballot: RecordedBallot, situation: Situation) -> boo
     if ballot.step not in situation.procedure.steps:
         return False
     person = ballot.candidate or _government_at(ballot, situation)
-    eve = _eve_of(ballot, situation)
+    eve = eve_of(ballot.day, situation)
     if eve.government.acting and person == eve.nominee:
         return True  # also if the nominee is the caretaker, whose old cabinet is not at stake
     return person not in (eve.government.head, situation.government.head)
-
-
-def _eve_of(ballot: RecordedBallot, situation: Situation) -> Situation:
-    return situation.on(max(ballot.day - timedelta(days=1), situation.period.begins))
 
 
 def _contenders(ballot: RecordedBallot) -> tuple[str | None, str | None]:
@@ -232,7 +227,7 @@ def _government_at(ballot: RecordedBallot, situation: Situation) -> str | None:
     purpose = purpose_of(situation.procedure, ballot.step)
     if purpose in ("office", "motion"):
         return _nominee_at(ballot, situation)
-    eve = _eve_of(ballot, situation)
+    eve = eve_of(ballot.day, situation)
     if purpose == "censure" or ballot.step not in situation.procedure.steps:
         return eve.government.head
     for entry in reversed(situation.valid_entries):

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from formateur.analysis.findings.election_lead import find_election_lead, seats_won
 from formateur.record.derived.election_counts import HeldElection, held_elections
 from formateur.record.derived.party_sizes import group_as_elected
-from formateur.record.model.schema import split_of
+from formateur.record.model.schema import total_of
 from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import as_heading, phrase, say
@@ -118,7 +118,7 @@ def _earlier_seats(situation: Situation) -> EarlierSeats:
     then = situation.polity.on(entry.day, known=situation.known)
     if _sits_jointly(then) != _sits_jointly(situation):  # one result is of two houses
         return EarlierSeats()
-    seats = {party: sum(split_of(won).values()) for party, won in result.seats.items()}
+    seats = {party: total_of(won) for party, won in result.seats.items()}
     named = {key: number for key, number in seats.items() if not _is_residual(then, key)}
     members = result.members or then.composition().whole.members
     names = {key: Names(then).label(key) for key in named}

@@ -17,14 +17,14 @@ The comparisons are not symmetric: ``own`` is the user's event, and may say less
 """
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator
 from typing import Any, NamedTuple
 
 from formateur.constitution.steps import MOTION_PREFIX
 from formateur.record import events
 from formateur.record.derived.election_counts import is_newer_count, is_result
 from formateur.record.model.event import Entry, EventBody
-from formateur.record.model.schema import split_of
+from formateur.record.model.schema import totals_by_party
 
 WINDOW_DAYS = 7  # by which two sources may differ on the day of one event
 DISPUTE_WINDOW_DAYS = 14  # a dispute has no exact first day
@@ -58,11 +58,13 @@ def claim_of(event: EventBody) -> EventClaim:
     """Return the claim of ``event``. Kinds that can tell the same news have claims of one form."""
     match event:
         case events.Election():
-            return EventClaim({"kind": "election"}, _seats(event.seats))
+            return EventClaim({"kind": "election"}, totals_by_party(event.seats))
         case events.SeatsHeld():
-            return EventClaim({"kind": "count", "chamber": event.chamber}, _seats(event.seats))
+            return EventClaim(
+                {"kind": "count", "chamber": event.chamber}, totals_by_party(event.seats)
+            )
         case events.SeatMove():
-            return _move(_seats(event.moves))
+            return _move(totals_by_party(event.moves))
         case events.Split():
             return _move({event.party: -event.members, event.into: event.members})
         case events.GovernmentChange():
@@ -76,12 +78,6 @@ def claim_of(event: EventBody) -> EventClaim:
                 {"kind": event.KEY}, {"day": event.election} if event.election else {}
             )
     return EventClaim(_content(event), {})
-
-
-def _seats(seats: Mapping[str, Any]) -> dict[str, int]:
-    """Return each party's total over the groups in ``seats``, without the totals that are 0."""
-    totals = {party: sum(split_of(split).values()) for party, split in seats.items()}
-    return {party: number for party, number in totals.items() if number}
 
 
 def _move(moves: dict[str, int]) -> EventClaim:
