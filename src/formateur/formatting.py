@@ -19,6 +19,7 @@ MONTHS = (
 # YAML 1.1 reads these as booleans or null, so they cannot be ids.
 RESERVED_WORDS = frozenset({"y", "n", "yes", "no", "on", "off", "true", "false", "null"})
 MAX_ID_CHARACTERS = 100  # YAML cannot read a key of more than 1,024
+MAX_QUOTED_LENGTH = 60  # characters of a value that a message repeats
 NUMBER_WORDS = (
     "no", "one", "two", "three", "four", "five", "six",
     "seven", "eight", "nine", "ten", "eleven", "twelve",
@@ -32,6 +33,18 @@ def format_date(day: date, *, year: bool = True) -> str:
     '7 February 2022'
     """
     return f"{day.day} {MONTHS[day.month - 1]}" + (f" {day.year}" if year else "")
+
+
+def quote_value(value: object) -> str:
+    """Return the ``repr`` of a value for an error message, truncated if it is long.
+
+    Examples
+    --------
+    >>> quote_value("a" * 100)
+    "'aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa…'"
+    """
+    text = repr(value)
+    return text if len(text) <= MAX_QUOTED_LENGTH else text[: MAX_QUOTED_LENGTH - 2] + "…'"
 
 
 def iso_date(day: date | None) -> str | None:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated, cast
 import typer
 
 from formateur.cli.options import (
+    choose,
     complete_sentence_argument,
     confirm,
     confirm_disputed,
@@ -241,14 +242,7 @@ def _ask_for_rest(question: SeatTotalError, *, may_ask: bool) -> Rest:
 
     if not may_ask:
         raise FormateurError(f"{question} Answer with --rest {', '.join(RestChoice)}")
-    typer.echo(str(question), err=True)
-    rests = dict(enumerate(question.answers, 1))
-    for number, rest in rests.items():
-        typer.echo(f"  {number}. {question.answers[rest]}", err=True)
-    number = typer.prompt("Which (0: none)", default=0, err=True)
-    if number not in rests:
-        raise typer.Exit(1)
-    return rests[number]
+    return choose(str(question), question.answers)
 
 
 def _ask_for_outcomes(question: OpenMattersError, *, may_ask: bool) -> None:

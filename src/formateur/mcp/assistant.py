@@ -9,7 +9,6 @@ import json
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
-from urllib.parse import urlencode
 
 from mcp.types import CallToolResult, TextContent
 from pydantic import BaseModel, Field, TypeAdapter
@@ -38,7 +37,7 @@ from formateur.scenarios.scenario import Scenario
 from formateur.spelling import normalize_name
 from formateur.storage.files import load_or_library
 from formateur.storage.lookup import find_in_library
-from formateur.web.addresses import day_page, place_of, published_days, year_address
+from formateur.web.addresses import day_page, page_address, place_of, published_days, year_address
 from formateur.web.search import (
     matching_entries,
 )
@@ -343,8 +342,7 @@ def _page_address(situation: Situation, assumptions: Sequence[str] = ()) -> str:
     """Return the address at which ``formateur serve`` shows a day under some assumptions."""
     place = place_of(situation.period)
     page = place if _is_latest(situation) else day_page(place, situation.day)
-    query = urlencode([("if", assumption) for assumption in assumptions])
-    return f"{page}.html?{query}" if query else f"{page}.html"
+    return page_address(page, assumptions)
 
 
 def _published_address(situation: Situation) -> str:

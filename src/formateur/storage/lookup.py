@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from formateur.errors import FormateurError, UnknownNameError, UnknownPlaceError, nearest
-from formateur.formatting import join_list
+from formateur.formatting import join_list, quote_value
 from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.countries import (
     country,
@@ -31,7 +31,6 @@ from formateur.record.catalog.library import (
 )
 from formateur.record.polity import Polity
 from formateur.spelling import normalize_name
-from formateur.storage.formats.yaml_reader import quote_value
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_folder import PolityFolder
 

@@ -23,7 +23,7 @@ from pydantic import (
 )
 from pydantic_core import CoreSchema, core_schema
 
-from formateur.formatting import RESERVED_WORDS
+from formateur.formatting import RESERVED_WORDS, quote_value
 
 WEB_URL = re.compile(r"https?://[^\s/?#\x00-\x1f][^\s\x00-\x1f]*", re.IGNORECASE)
 KeyPath = tuple[str | int, ...]  # the keys and indices from the root of a file to a value
@@ -56,11 +56,6 @@ FILE_ID_PATTERN = re.compile(r"[a-z][a-z0-9_-]*")
 EVENT_NAME_PATTERN = re.compile(r"(?:\d{4}-\d\d-\d\d-)?[a-z][a-z0-9_-]*")
 
 
-def _short_repr(value: object) -> str:
-    text = repr(value)
-    return text if len(text) <= 60 else text[:58] + "…'"
-
-
 def _parse_integer(value: object, pattern: str, expected: str) -> int:
     text = str(value)
     if (
@@ -68,7 +63,7 @@ def _parse_integer(value: object, pattern: str, expected: str) -> int:
         or not isinstance(value, int | str)
         or not re.fullmatch(pattern, text, re.ASCII)
     ):
-        raise ValueError(f"expected {expected}, got {_short_repr(value)}")
+        raise ValueError(f"expected {expected}, got {quote_value(value)}")
     return int(text)
 
 
@@ -89,14 +84,14 @@ def parse_bool(value: object) -> bool:
     """Parse ``true`` or ``false``; raise ``ValueError`` for anything else, even ``yes``."""
     if isinstance(value, bool) or value in ("true", "false"):
         return value in (True, "true")
-    raise ValueError(f"expected true or false, got {_short_repr(value)}")
+    raise ValueError(f"expected true or false, got {quote_value(value)}")
 
 
 def parse_exact(value: object) -> str:
     """Validate an integer, decimal or fraction, and return it as text to avoid rounding."""
     text = str(value).strip()
     if isinstance(value, bool) or not re.fullmatch(r"-?\d{1,12}([./]\d{1,12})?", text, re.ASCII):
-        raise ValueError(f"expected a number such as 5.81 or 17/3, got {_short_repr(value)}")
+        raise ValueError(f"expected a number such as 5.81 or 17/3, got {quote_value(value)}")
     if re.fullmatch(r"-?\d+/0+", text):
         raise ValueError(f"{text} divides by 0")
     return text
@@ -105,7 +100,7 @@ def parse_exact(value: object) -> str:
 def parse_text(value: object) -> str:
     """Return a string unchanged; raise ``ValueError`` if it is blank or not a string."""
     if not isinstance(value, str | None):
-        raise ValueError(f"expected text, got {_short_repr(value)}")  # noqa: TRY004 - a ValueError is reported with its place
+        raise ValueError(f"expected text, got {quote_value(value)}")  # noqa: TRY004 - a ValueError is reported with its place
     if value is None or not value.strip():
         raise ValueError("expected text, got nothing")
     return value
@@ -125,7 +120,7 @@ def parse_web_url(value: object) -> str:
     url = parse_text(value)
     if not WEB_URL.fullmatch(url):
         remedy = "a source begins with https:// or http://, and has no spaces"
-        raise ValueError(f"{_short_repr(url)} is not a web address; {remedy}")
+        raise ValueError(f"{quote_value(url)} is not a web address; {remedy}")
     return url
 
 
@@ -135,7 +130,7 @@ def _id_parser(pattern: re.Pattern[str], allowed_punctuation: str) -> BeforeVali
     def parse(value: object) -> str:
         if not isinstance(value, str) or not pattern.fullmatch(value):
             hint = f"an id is lower-case letters, digits and {allowed_punctuation}, a letter first"
-            raise ValueError(f"{_short_repr(value)} is not an id; {hint}")
+            raise ValueError(f"{quote_value(value)} is not an id; {hint}")
         if value in RESERVED_WORDS:
             raise ValueError(
                 f"{value!r} cannot be an id: YAML 1.1 reads it as a boolean or null; "
@@ -202,7 +197,7 @@ def parse_date(value: object) -> date:
     match = _DATE_PATTERN.fullmatch(value) if isinstance(value, str) else None
     if match is None:
         raise ValueError(
-            f"expected a date such as 2022-02-07 (or a month, 2022-02), got {_short_repr(value)}"
+            f"expected a date such as 2022-02-07 (or a month, 2022-02), got {quote_value(value)}"
         )
     year, month, day = int(match[1]), int(match[2]), match[3]
     if year not in YEARS:
@@ -249,7 +244,7 @@ class TextValue:
     def _validate(cls, value: object) -> Any:
         if isinstance(value, cls):
             return value
-        return cls.parse(value if isinstance(value, str) else _short_repr(value))
+        return cls.parse(value if isinstance(value, str) else quote_value(value))
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:

@@ -2,7 +2,9 @@
 
 import os
 import re
+from collections.abc import Iterable
 from datetime import date, timedelta
+from urllib.parse import urlencode
 
 from formateur.errors import FormateurError
 from formateur.record.catalog.library import is_library_polity, library_formations
@@ -105,6 +107,18 @@ def news_address(period: Period, day: date) -> str:
     if day >= NEWS_PAGES_SINCE or day in published_days(period):
         return f"{day_page(place_of(period), day)}.html"
     return year_address(place_of(period), day.year)
+
+
+def page_address(name: str, assumptions: Iterable[str] = ()) -> str:
+    """Return the address of a page under some assumptions.
+
+    Examples
+    --------
+    >>> page_address("germany", ["SPD leaves", "Merz resigns"])
+    'germany.html?if=SPD+leaves&if=Merz+resigns'
+    """
+    query = urlencode([("if", text) for text in assumptions])
+    return f"{name}.html?{query}" if query else f"{name}.html"
 
 
 def year_address(polity_id: str, year: int) -> str:

@@ -11,7 +11,6 @@ from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
 from formateur.analysis.goals.vote_menu import VOTE_KINDS
-from formateur.formatting import capitalize
 from formateur.record.catalog.countries import (
     countries,
     country,
@@ -26,7 +25,7 @@ from formateur.record.catalog.library import (
     library_polities,
     polity_id_of,
 )
-from formateur.report.document.messages import phrase
+from formateur.report.document.messages import as_heading, phrase
 from formateur.report.world.query import region_names
 from formateur.spelling import PLAIN_LETTERS, normalize_name
 from formateur.storage.files import load_or_library
@@ -208,15 +207,11 @@ def _row(entry: SearchEntry) -> tuple[str, ...]:
     return entry.page or entry.since or entry.year, *entry.names
 
 
-def _title(name: str) -> str:
-    return capitalize(name.removeprefix("the "))
-
-
 def _dated_title(name: str) -> str:
     """Name a formation or a constitution by its polity and year."""
     place = country(country_of(name))
     year = name.removeprefix(f"{place.slug}-")
-    return f"{_title(place.name)} {year}"
+    return f"{as_heading(place.name)} {year}"
 
 
 @cache
@@ -229,7 +224,7 @@ def _names_by_polity() -> dict[str, PolityNames]:
 def _polities() -> Iterator[SearchEntry]:
     for place in countries().values():
         abbreviations = (name for name in place.aliases if name.isascii() and name.isupper())
-        yield SearchEntry(place.slug, POLITY, (_title(place.name), *abbreviations))
+        yield SearchEntry(place.slug, POLITY, (as_heading(place.name), *abbreviations))
 
 
 def _places() -> Iterator[SearchEntry]:
@@ -237,7 +232,9 @@ def _places() -> Iterator[SearchEntry]:
     for place in sorted(places(), key=lambda place: not place.has_government):
         if place.code in countries():
             kind = POLITY if place.has_government else "Region or former country"
-            yield SearchEntry(country(place.code).slug, kind, (_title(place.name), *place.aliases))
+            yield SearchEntry(
+                country(place.code).slug, kind, (as_heading(place.name), *place.aliases)
+            )
 
 
 def _demonyms() -> Iterator[SearchEntry]:
@@ -261,7 +258,7 @@ def _leaders() -> Iterator[SearchEntry]:
 def _chambers() -> Iterator[SearchEntry]:
     for polity_id, names in _names_by_polity().items():
         for name in names.chambers:
-            yield SearchEntry(polity_id, "Chamber", (_title(name),))
+            yield SearchEntry(polity_id, "Chamber", (as_heading(name),))
 
 
 def _pages() -> Iterator[SearchEntry]:

@@ -20,7 +20,7 @@ from formateur.report.document.sections import (
     Sentence,
     Table,
     revise,
-    walk,
+    sentences_in,
 )
 
 # Fields that JSON leaves out.
@@ -133,7 +133,7 @@ class Report:
     @property
     def sentences(self) -> list[Sentence]:
         """Every sentence of every section, in reading order."""
-        return [item for item in walk(self.sections) if isinstance(item, Sentence)]
+        return sentences_in(self.sections)
 
     def table(self, topic: str) -> Table:
         """Return the table on a topic.

@@ -621,6 +621,11 @@ def evidence_in(*sections: object) -> Evidence:
     return tuple(item for part in citing for item in part.evidence)
 
 
+def sentences_in(sections: Iterable[Section]) -> list[Sentence]:
+    """Return every sentence of some sections, in reading order."""
+    return [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
+
+
 def told_in(*sections: object) -> set[object]:
     """Return the identities of the events that the sentences of some sections tell."""
     sentences = [part for part in walk(sections) if isinstance(part, Sentence)]

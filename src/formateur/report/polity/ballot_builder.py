@@ -19,7 +19,7 @@ from formateur.constitution.step_text import group_label, replace_group_ids, ste
 from formateur.constitution.steps import Motion, motion_key
 from formateur.formatting import capitalize
 from formateur.record.situation import Situation
-from formateur.report.document.messages import join, phrase, say_note
+from formateur.report.document.messages import as_heading, join, phrase, say_note
 from formateur.report.document.sections import PartySeats, RouteItem
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import name_non_voting, party_seats
@@ -287,7 +287,7 @@ class VoteBuilder:
     @staticmethod
     def _name_step(ballot: BallotBuilder) -> str:
         label = step_label(ballot.division.procedure, ballot.division.key.step)
-        return capitalize(label.removeprefix("the "))
+        return as_heading(label)
 
 
 def create_votes(outlook: Outlook) -> list[VoteBuilder]:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.situation import Situation
-from formateur.report.document.evidence import Evidence, citations_in
+from formateur.report.document.evidence import Evidence, citations_in, is_any_unchecked
 from formateur.report.document.layout import short_citation
 from formateur.report.document.messages import join, phrase
 from formateur.report.document.sections import PartySeats, SeatCount, evidence_in
@@ -62,7 +62,7 @@ def _notes(
 ) -> ChartNotes:
     seats = seat_evidence(situation, chamber)
     evidence = {"seats": seats, **more, "positions": evidence_in(*parties)}
-    doubted = [name for name, items in evidence.items() if _is_in_doubt(items)]
+    doubted = [name for name, items in evidence.items() if is_any_unchecked(items)]
     sentences = []
     counted = date_count(situation)
     is_first = chamber == situation.composition().chamber
@@ -73,7 +73,3 @@ def _notes(
         sentences.append(phrase("page-chart-unverified", what=what))
     publishers = tuple(dict.fromkeys(map(short_citation, citations_in(seats).values())))
     return ChartNotes(" ".join(sentences), publishers[:MAX_PUBLISHERS])
-
-
-def _is_in_doubt(evidence: Evidence) -> bool:
-    return any(item.is_unchecked for item in evidence)

@@ -53,6 +53,7 @@ from formateur.report.document.sections import (
     Sentence,
     Tag,
     cite,
+    sentences_in,
     walk,
 )
 from formateur.report.wording.fact_evidence import event_evidence, rule_evidence
@@ -94,7 +95,7 @@ def build_report(
         others += _constructive_rule(analysis, kept)
         kept[0] = Lead((mark_if_own(headline, situation), *others))
     notes = _record_notes(kind, situation, kept, is_counted=is_counted)
-    if is_full and any(part.kind == "calculation" for part in _sentences_in(kept)):
+    if is_full and any(part.kind == "calculation" for part in sentences_in(kept)):
         notes.append(say_note("record-calculated"))
     left_out = [place for place, section in enumerate(kept) if section in unprinted]
     kept = without_spare_marks([*kept, RecordNote((*method, *notes))])
@@ -131,10 +132,6 @@ def _record_notes(
     return notes
 
 
-def _sentences_in(sections: Iterable[Section]) -> list[Sentence]:
-    return [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
-
-
 def _constructive_rule(analysis: Analysis | None, said: list[Section]) -> list[Sentence]:
     """Say that the motion which ``analysis`` counts must elect a successor, unless ``said``."""
     if analysis is None or analysis.situation.awaits_government:
@@ -143,7 +140,7 @@ def _constructive_rule(analysis: Analysis | None, said: list[Section]) -> list[S
         motion = analysis.question.procedure.elements.get(vote.step)
         if not (isinstance(motion, Motion) and motion.constructive):
             continue
-        tags = {sentence.tag for sentence in _sentences_in(said)}
+        tags = {sentence.tag for sentence in sentences_in(said)}
         if tags.isdisjoint({Tag.SUCCESSOR, Tag.THRESHOLD}):
             rule = rule_evidence(analysis.situation, vote.step)
             return [say("law-constructive", rule, cite=motion.cite)]

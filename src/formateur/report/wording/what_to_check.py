@@ -44,6 +44,7 @@ from formateur.report.document.sections import (
     Sentence,
     Tag,
     revise,
+    sentences_in,
     walk,
 )
 from formateur.report.wording.fact_evidence import government_evidence, seat_evidence
@@ -70,8 +71,7 @@ MAX_LISTED = 4  # parties or days in one doubt; the others are counted
 
 def without_spare_marks(sections: Sequence[Section]) -> list[Section]:
     """Return ``sections`` without the marks whose doubts the line on what to check takes over."""
-    marked = [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
-    marked = [sentence for sentence in marked if is_marked(sentence)]
+    marked = [sentence for sentence in sentences_in(sections) if is_marked(sentence)]
     if not marked:
         return list(sections)
     headline = sections[0].sentences[0] if isinstance(sections[0], Lead) else None

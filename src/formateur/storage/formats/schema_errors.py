@@ -9,10 +9,10 @@ from pydantic import BaseModel, Discriminator, Tag, ValidationError
 from pydantic_core import ErrorDetails
 
 from formateur.errors import Problem, nearest, suggest
-from formateur.formatting import lowercase_first
+from formateur.formatting import lowercase_first, quote_value
 from formateur.record.model.event import KINDS, Event, EventBody
 from formateur.record.model.yaml_document import Document
-from formateur.storage.formats.yaml_reader import MAX_PROBLEMS, quote_value
+from formateur.storage.formats.yaml_reader import MAX_PROBLEMS
 from formateur.voting.scalars import KeyPath
 
 # Advice for a required key that is missing, by key.

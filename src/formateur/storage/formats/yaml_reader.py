@@ -16,6 +16,7 @@ from select import select
 from typing import Any
 
 from formateur.errors import Problem, RecordError
+from formateur.formatting import quote_value
 from formateur.record.model.yaml_document import Document, Place, format_path
 from formateur.voting.scalars import KeyPath
 
@@ -24,7 +25,6 @@ MAX_PYTHON_PARSER_BYTES = 200_000  # PyYAML's pure Python parser needs two secon
 PIPE_TIMEOUT_SECONDS = 10
 MAX_DEPTH = 24
 MAX_PROBLEMS = 200  # more than this suggests a single cause, such as the wrong file
-MAX_QUOTED_LENGTH = 60  # characters of a value that a message repeats
 NULLS = frozenset({"", "~", "null"})
 CONTROL = re.compile(
     r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\u2028\u2029\u202a-\u202e\u2066-\u2069\ud800-\udfff\ufeff\ufffe\uffff]"
@@ -52,18 +52,6 @@ TOKEN_NAMES = {
     "'<block entry>'": "a list item",
     "'<scalar>'": "more text",
 }
-
-
-def quote_value(value: object) -> str:
-    """Return the ``repr`` of a value for an error message, truncated if it is long.
-
-    Examples
-    --------
-    >>> quote_value("a" * 100)
-    "'aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa…'"
-    """
-    text = repr(value)
-    return text if len(text) <= MAX_QUOTED_LENGTH else text[: MAX_QUOTED_LENGTH - 2] + "…'"
 
 
 def read_yaml(path: Path, name: str | None = None) -> Document:

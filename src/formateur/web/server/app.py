@@ -27,7 +27,7 @@ from formateur.record.catalog.library import RECORD_DATE, polity_id_of
 from formateur.report.document.messages import as_heading
 from formateur.storage.archive import ARCHIVE_NAME
 from formateur.version import __version__
-from formateur.web.addresses import day_page, redirect_target
+from formateur.web.addresses import day_page, page_address, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
 from formateur.web.search import country_script
@@ -40,7 +40,7 @@ from formateur.web.server.forms.controls import PREFIX
 from formateur.web.server.guards.access import Access
 from formateur.web.server.guards.security import HEALTH, Guard
 from formateur.web.server.guards.turns import MAX_OPEN_BYTES
-from formateur.web.server.replies import Reply, notice, page_address, redirect
+from formateur.web.server.replies import Reply, notice, redirect
 from formateur.web.server.request_models import (
     Day,
     Dismissal,

@@ -1,9 +1,7 @@
 """What a worker hands back to the server: a response as plain data."""
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from http import HTTPStatus
-from urllib.parse import urlencode
 
 from formateur.web.render import render
 
@@ -38,15 +36,3 @@ def notice(status: HTTPStatus, title: str, text: str, **context: object) -> Repl
     in_site = status != HTTPStatus.UNAUTHORIZED  # none of its other files would load
     page = render("notice.html.j2", in_site=in_site, title=title, description=text, **context)
     return Reply(page, status)
-
-
-def page_address(name: str, assumptions: Iterable[str] = ()) -> str:
-    """Return the address of a page under some assumptions.
-
-    Examples
-    --------
-    >>> page_address("germany", ["SPD leaves", "Merz resigns"])
-    'germany.html?if=SPD+leaves&if=Merz+resigns'
-    """
-    query = urlencode([("if", text) for text in assumptions])
-    return f"{name}.html?{query}" if query else f"{name}.html"

@@ -9,7 +9,6 @@ from typing import Any
 from formateur.analysis.assessment import assess_coalitions
 from formateur.analysis.findings.key_vote import has_refusals
 from formateur.analysis.routing.route_search import LISTED
-from formateur.formatting import capitalize
 from formateur.record.catalog.library import library_constitutions
 from formateur.record.derived.deals import deals_of_day
 from formateur.record.derived.party_sizes import largest_parties
@@ -21,7 +20,13 @@ from formateur.report.answers.forecast import Forecast, forecast
 from formateur.report.answers.scenario_report import what_if
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.layout import as_table
-from formateur.report.document.messages import format_day, format_month, is_marked, phrase
+from formateur.report.document.messages import (
+    as_heading,
+    format_day,
+    format_month,
+    is_marked,
+    phrase,
+)
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
     Chronology,
@@ -171,7 +176,7 @@ class PolityPage:
             server=server,
             page=self,
             title=phrase("page-headline", text=self.headline, basis=self.provenance),
-            about=capitalize(Names(self.situation).country.removeprefix("the ")),
+            about=as_heading(Names(self.situation).country),
             as_of=self.shown.day,
             caveat=self.caveat,
             box=BOX,

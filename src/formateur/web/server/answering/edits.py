@@ -25,13 +25,13 @@ from formateur.record.situation import Situation
 from formateur.report.document.messages import as_heading
 from formateur.storage.files import load_or_library
 from formateur.storage.inbox import dismiss, restore
-from formateur.web.addresses import day_page
+from formateur.web.addresses import day_page, page_address
 from formateur.web.render import render, templates
 from formateur.web.server.answering.inbox_page import INBOX_PAGE, find_item
 from formateur.web.server.answering.tools import digest_of, propose
 from formateur.web.server.answering.views import PlaceView, refusal
 from formateur.web.server.forms.event_forms import filled_in, open_form
-from formateur.web.server.replies import Reply, page_address, redirect
+from formateur.web.server.replies import Reply, redirect
 from formateur.web.server.request_models import Dismissal, NewEvent, PageQuery, Revert, Undo
 from formateur.web.server.routing import Target
 from formateur.web.server.user_files import UserFile

@@ -32,13 +32,12 @@ from formateur.report.document.sections import Quotations, Sentence, Table
 from formateur.report.lead.outlook import Outlook
 from formateur.report.listings.stale import as_passed_date
 from formateur.syntax.normalization import extract_date
-from formateur.web.addresses import day_page
+from formateur.web.addresses import day_page, page_address
 from formateur.web.server.answering.inbox_page import InboxItem
 from formateur.web.server.answering.remedies import for_browser
 from formateur.web.server.forms.controls import PREFIX, Values, all_controls
 from formateur.web.server.forms.event_forms import AnyForm, filled_in, form_title, fuller_form
 from formateur.web.server.forms.full_forms import FULL
-from formateur.web.server.replies import page_address
 from formateur.web.server.request_models import MAX_SENTENCE, EventEntry, NewEvent, PageQuery
 from formateur.web.server.user_files import UserFile
 

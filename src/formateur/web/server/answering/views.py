@@ -33,7 +33,7 @@ from formateur.storage.files import load_polity
 from formateur.storage.old_files import own_polities
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_cache import own_fault
-from formateur.web.addresses import day_page
+from formateur.web.addresses import day_page, page_address
 from formateur.web.render import templates
 from formateur.web.server.answering.correction_form import begin_correction
 from formateur.web.server.answering.inbox_page import (
@@ -67,7 +67,7 @@ from formateur.web.server.forms.event_forms import (
     open_form,
     overdue_form,
 )
-from formateur.web.server.replies import Reply, notice, page_address, redirect
+from formateur.web.server.replies import Reply, notice, redirect
 from formateur.web.server.request_models import MAX_ASSUMPTIONS, MAX_TYPED, PageQuery
 from formateur.web.server.routing import Target
 from formateur.web.site.pages import Page

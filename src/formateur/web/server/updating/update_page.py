@@ -17,11 +17,12 @@ from formateur.report.document.messages import as_heading
 from formateur.report.listings.newer_reports import report_counts
 from formateur.report.listings.stale import overdue_items
 from formateur.spelling import fold_text
+from formateur.web.addresses import page_address
 from formateur.web.render import render, templates
 from formateur.web.server.answering.remedies import for_browser
 from formateur.web.server.answering.tools import describe_error
 from formateur.web.server.answering.views import refusal
-from formateur.web.server.replies import Reply, page_address, redirect
+from formateur.web.server.replies import Reply, redirect
 from formateur.web.server.request_models import Review, UpdateQuery, UpdateRequest
 from formateur.web.server.updating.offers import read_offers, withdraw_offers
 from formateur.web.server.updating.update_job import STEPS, Updater, UpdateRun
