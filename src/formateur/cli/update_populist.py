@@ -9,7 +9,7 @@ from formateur.cli.update_common import open_client, print_progress
 from formateur.importers import check_service, populist, without_password
 from formateur.questions.arguments import reject_options
 from formateur.record.catalog.library import user_classes_file
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 
 SOURCE = "populist"
 
@@ -38,6 +38,5 @@ def update_populist(source: str, mirror: str | None, *, yes: bool) -> None:
     if not confirm("Keep it?", yes=yes):
         raise typer.Exit(1)
     path = user_classes_file()
-    path.parent.mkdir(parents=True, exist_ok=True)
-    save(path, classification.model_dump_json())
+    save_with_folders(path, classification.model_dump_json())
     print_text(f"{path} written. Now ask: formateur list --where far_right=yes")

@@ -10,7 +10,7 @@ import httpx2
 from formateur.errors import FormateurError
 from formateur.formatting import printable
 from formateur.record.catalog.library import user_folder
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.version import __version__
 
 CONTACT_VARIABLE = "FORMATEUR_CONTACT"
@@ -84,8 +84,7 @@ def save_contact(text: str) -> None:
     contact = parse_contact(text, "The contact")
     if contact and not is_recognised(contact):
         raise FormateurError(f"{describe_unrecognised(contact)}, or leave it empty")
-    user_folder().mkdir(parents=True, exist_ok=True)
-    save(contact_file(), contact + "\n")
+    save_with_folders(contact_file(), contact + "\n")
 
 
 def parse_contact(text: str, place: str) -> str:

@@ -20,7 +20,7 @@ from formateur.formatting import format_date
 from formateur.record.catalog.library import user_folder
 from formateur.record.model.event import Authorship
 from formateur.record.model.polls import Poll
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.storage.inbox import item_id
 
 Statements = Mapping[str, str]  # a digest by subject
@@ -135,6 +135,4 @@ def _change(polity_id: str, change: Callable[[dict[str, OfferDecision]], None]) 
         change(decisions)
         return DECISIONS.dump_json(decisions, indent=1).decode() + "\n"
 
-    path = _path(polity_id)
-    path.parent.mkdir(parents=True, exist_ok=True)
-    save(path, changed_text)
+    save_with_folders(_path(polity_id), changed_text)

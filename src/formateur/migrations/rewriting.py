@@ -22,7 +22,7 @@ from formateur.record.catalog.library import (
 )
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load_polity
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save, save_with_folders
 from formateur.storage.formats.versions import is_outdated
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.old_files import back_up, read_own_record, upgrade, with_bom_of
@@ -117,8 +117,7 @@ def _convert_own_record(polity_id: str) -> Backups:
         backups.update(back_up(originals))
         return with_bom_of(path, document.text)
 
-    path.parent.mkdir(parents=True, exist_ok=True)
-    save(path, converted_text)
+    save_with_folders(path, converted_text)
     return backups
 
 

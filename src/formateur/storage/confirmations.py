@@ -10,7 +10,7 @@ from contextlib import suppress
 from pydantic import BaseModel, TypeAdapter, ValidationError
 
 from formateur.record.catalog.library import user_checks_file
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 
 
 class HeadCheck(BaseModel, frozen=True):
@@ -43,6 +43,4 @@ def save_checks(checks: Mapping[str, HeadCheck]) -> None:
         earlier = {name: check for name, check in read_checks().items() if name not in checks}
         return CHECKS.dump_json({**earlier, **checks}, indent=1).decode()
 
-    path = user_checks_file()
-    path.parent.mkdir(parents=True, exist_ok=True)
-    save(path, merged_text)
+    save_with_folders(user_checks_file(), merged_text)

@@ -16,7 +16,7 @@ from formateur.record.catalog.library import library_polities, user_inbox_file
 from formateur.record.events import CompleteRecord
 from formateur.record.model.event import Authorship
 from formateur.record.polity import Polity
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 
 
 class NewsReport(BaseModel, frozen=True, defer_build=True):
@@ -196,6 +196,4 @@ def _change(polity_id: str, change: Callable[[Inbox], object]) -> None:
         change(inbox)
         return inbox.model_dump_json(indent=1, exclude_none=True) + "\n"
 
-    path = user_inbox_file(polity_id)
-    path.parent.mkdir(parents=True, exist_ok=True)
-    save(path, changed_text)
+    save_with_folders(user_inbox_file(polity_id), changed_text)

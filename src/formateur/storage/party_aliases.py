@@ -9,7 +9,7 @@ from pathlib import Path
 
 from formateur.record.catalog.library import user_folder
 from formateur.spelling import name_words
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.storage.formats.csv_format import write_csv
 from formateur.storage.formats.sheets import read_sheet
 
@@ -60,5 +60,4 @@ def save_aliases(polity_id: str, aliases: Mapping[str, str]) -> None:
         return write_csv([columns, *(map(row.get, columns) for row in rows)])
 
     path = alias_file(polity_id)
-    path.parent.mkdir(parents=True, exist_ok=True)
-    save(path, merged_text)
+    save_with_folders(path, merged_text)

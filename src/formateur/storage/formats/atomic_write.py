@@ -50,6 +50,12 @@ def save(path: Path, text: str | bytes | Callable[[], str]) -> None:
         raise OSError(error.errno, error.strerror, str(path)) from None
 
 
+def save_with_folders(path: Path, text: str | bytes | Callable[[], str]) -> None:
+    """Do as `save`, after creating the folders that are missing."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    save(path, text)
+
+
 def save_new(path: Path, text: str) -> None:
     """Write a new file atomically, never overwriting an existing one.
 

@@ -25,7 +25,7 @@ from formateur.report.document.sections import SeatCount, Total
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import chamber_count
 from formateur.report.wording.assemble import date_count, provenance_of
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.web.figures.colors import NEUTRAL, ThemeColor
 from formateur.web.figures.hemicycle import FRAME, Sector, Slice, View, draw, outline_of
 from formateur.web.figures.seating import Seating
@@ -200,8 +200,7 @@ def preview_png(situation: Situation, report: Report) -> bytes:
 
     png = svg_to_bytes(svg_string=svg, skip_system_fonts=True, font_dirs=[str(HERE / "fonts")])
     with suppress(OSError):  # without a cache it is only slower
-        path.parent.mkdir(parents=True, exist_ok=True)
-        save(path, png)
+        save_with_folders(path, png)
     return png
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from time import monotonic
 
 from formateur.parallel import JobRunner
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save, save_with_folders
 from formateur.web.addresses import site_address
 from formateur.web.redirects import Redirects
 from formateur.web.render import STATIC, minified
@@ -62,8 +62,7 @@ class Manifest:
         for file, content in files.items():
             path = self._folder / file
             if not (path.is_file() and path.read_bytes() == content):
-                path.parent.mkdir(parents=True, exist_ok=True)
-                save(path, content)
+                save_with_folders(path, content)
         former_files = set(self._files.get(name, ())) - files.keys()
         self._files[name], self._fingerprints[name] = list(files), fingerprint
         self._delete(former_files)

@@ -21,7 +21,7 @@ from formateur.importers.updates import Update, compare_rows
 from formateur.record.catalog.library import is_library_polity, user_folder
 from formateur.record.model.polls import Poll
 from formateur.report.answers.brief import compare_briefs
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.storage.inbox import item_id
 from formateur.storage.poll_files import add_user_polls
 
@@ -88,9 +88,7 @@ class Offer(BaseModel):
 
     def save(self) -> None:
         """Put it in the place of any earlier offer of its kind for its polity."""
-        path = _path(self.place, self.kind)
-        path.parent.mkdir(parents=True, exist_ok=True)
-        save(path, self.model_dump_json())
+        save_with_folders(_path(self.place, self.kind), self.model_dump_json())
 
     def keep(self, author: Author, today: date) -> None:
         """Write it into the user's files. Doing so twice adds nothing.

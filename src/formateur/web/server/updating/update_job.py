@@ -21,7 +21,7 @@ from formateur.importers.wikidata import WikidataImporter
 from formateur.processes import WorkerContext
 from formateur.record.catalog.countries import country, country_of, name_polities
 from formateur.record.model.event import Authorship
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.web.server.updating.offers import (
     Offer,
     OfferKind,
@@ -59,8 +59,7 @@ class UpdateRun(BaseModel):
 
     def save(self) -> None:
         """Make it the `latest`."""
-        updates_folder().mkdir(parents=True, exist_ok=True)
-        save(updates_folder() / RUN_FILE, self.model_dump_json())
+        save_with_folders(updates_folder() / RUN_FILE, self.model_dump_json())
 
     def execute(self, contact: str, today: date) -> None:
         """Do each of the `STEPS`; one that fails does not stop the next."""
