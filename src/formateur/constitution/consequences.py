@@ -1,5 +1,6 @@
 """What a vote is about, and what its failure leads to."""
 
+from collections.abc import Iterable
 from enum import IntEnum
 from typing import Literal
 
@@ -61,6 +62,11 @@ def dissolution_at(procedure: Procedure, target: object) -> End | None:
         target = target.go
     end = procedure.ends.get(str(target))
     return end if end and end.end == "dissolution" else None
+
+
+def first_dissolution(procedure: Procedure, targets: Iterable[object]) -> End | None:
+    """Return the first dissolution among some ``targets``; see `dissolution_at`."""
+    return next(filter(None, (dissolution_at(procedure, target) for target in targets)), None)
 
 
 def last_chance_after(procedure: Procedure, step: str) -> str | None:

@@ -9,7 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import date
 from functools import lru_cache
 from itertools import chain, pairwise
 from math import log, sqrt
@@ -21,12 +21,12 @@ from formateur.news.quantities import find_quantities
 from formateur.news.text import ArticleSentence, parse_text
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Call, HeldBallot, LostSitting
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.model.schema import total_of
 from formateur.record.period import Period
 from formateur.voting.references import find_references
 
 Certainty = Literal["certain", "likely", "unsure"]
-ONE_DAY = timedelta(days=1)
 MAX_SENTENCES, OPENING_SENTENCES, LEAD_SENTENCES = 40, 5, 2
 DATELINE_CHARACTERS = 130  # from the start of the text
 FAR_DAYS = 100

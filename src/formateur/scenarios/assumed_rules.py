@@ -83,7 +83,7 @@ def assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scenar
     period = replace(
         _replace_amendments(period, amendments),
         header=period.header.model_copy(update={"customs": customs}),
-        entries=tuple(entry for entry in period.entries if not _is_ruling_for(entry, rule_id)),
+        entries=tuple(entry for entry in period.entries if not is_ruling_for(entry, rule_id)),
     )
     return replace(
         scenario,
@@ -92,7 +92,7 @@ def assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scenar
     )
 
 
-def _is_ruling_for(entry: Entry, rule_id: str) -> bool:
+def is_ruling_for(entry: Entry, rule_id: str) -> bool:
     """Return whether an entry is a court ruling that creates or applies the given rule."""
     event = entry.what
     return isinstance(event, Ruling) and rule_id in (event.rule_id(entry), event.applies)

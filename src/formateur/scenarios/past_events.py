@@ -24,6 +24,7 @@ from formateur.record.descriptions import describe_commitment, describe_event, d
 from formateur.record.events import Ruling
 from formateur.record.model.event import Entry
 from formateur.record.situation import Situation
+from formateur.scenarios.assumed_rules import is_ruling_for
 from formateur.scenarios.suggestions import NameInText, find_mentions
 from formateur.syntax.rule_patterns import describe_revocable_rules
 from formateur.syntax.vocabulary import FILLERS, LINKING_WORDS, stem, tokenize, word_set
@@ -142,17 +143,12 @@ def _meanings_of(event: PastEvent, situation: Situation) -> set[str]:
     """Return the meanings of the words that tell ``event`` and any rule it sets, without names."""
     texts = [event.text, "court" if isinstance(event.entry.what, Ruling) else ""]
     for rule in situation.rules_on(situation.day):
-        if rule.id in _rule_ids(event.entry):
+        if is_ruling_for(event.entry, rule.id):
             texts += [rule.says or "", *rule.set]
     tokens = tokenize(NO_DEED.sub("", " ".join(texts)))
     return _meanings(
         token.stem for token in tokens if token.text.islower() or token.text == "Court"
     )
-
-
-def _rule_ids(entry: Entry) -> tuple[str | None, ...]:
-    event = entry.what
-    return (event.rule_id(entry), event.applies) if isinstance(event, Ruling) else ()
 
 
 def _concerns(event: PastEvent, name: NameInText, situation: Situation) -> bool:
@@ -182,7 +178,7 @@ def _opposite(entry: Entry, situation: Situation) -> str | None:
         return f"{describe_commitment(active.commitment, situation)} ends"
     revocable = describe_revocable_rules(situation)
     for rule in situation.rules_on(situation.day):
-        if rule.id not in _rule_ids(entry) or rule.id not in revocable:
+        if not is_ruling_for(entry, rule.id) or rule.id not in revocable:
             continue
         if "sizes" in rule.set:  # without the ruling, the text could still be read either way
             office = describe_office(situation.procedure.leading_office or "", situation)

@@ -1,5 +1,6 @@
 """Rendering templates, with the styles, scripts and font that a page embeds or links to."""
 
+import json
 import re
 from base64 import b64encode
 from datetime import date
@@ -117,6 +118,11 @@ def script(*names: str, in_site: bool) -> Markup:
         tag = Markup('<script src="{}"></script>')
         return Markup().join(tag.format(name) for name in names if name not in ON_DEMAND)
     return Markup("".join(f"<script>{source}</script>" for source in _inline_scripts(names)))  # noqa: S704 - our own files
+
+
+def script_call(function: str, data: object) -> str:
+    """Return a script that gives ``data`` to a ``function``: a page on a disk reads no JSON."""
+    return f"{function}({json.dumps(data, ensure_ascii=False, separators=(',', ':'))});\n"
 
 
 @cache

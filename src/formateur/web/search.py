@@ -1,6 +1,5 @@
 """The search index, in parts: a small one for most searches, and the rest for when it is needed."""
 
-import json
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date
@@ -31,6 +30,7 @@ from formateur.spelling import PLAIN_LETTERS, normalize_name
 from formateur.storage.files import load_or_library
 from formateur.storage.old_files import own_polities
 from formateur.web.addresses import year_address
+from formateur.web.render import script_call
 from formateur.web.search_names import PastActor, PolityNames, SearchedParty, polity_names
 from formateur.web.search_places import place_contents
 
@@ -160,10 +160,10 @@ def index_scripts(today: date) -> Iterator[tuple[str, str]]:
         "places": {polity_id: place_contents(polity_id, today) for polity_id in library_polities()},
         "votes": {f"vote={kind}": phrase("page-vote", kind=kind) for kind in VOTE_KINDS},
     }
-    yield ".js", _script(entries) + _call("Destinations.add", site)
+    yield ".js", _script(entries) + script_call("Destinations.add", site)
     others = other_entries()
     by_polity = {key: names.events for key, names in _names_by_polity().items() if names.events}
-    events = _call("Destinations.addEvents", by_polity)
+    events = script_call("Destinations.addEvents", by_polity)
     yield "-latin.js", _script(_with_spellings(others, _is_latin)) + events
     yield "-other.js", _script(_with_spellings(others, lambda name: not _is_latin(name))) + events
 
@@ -191,11 +191,7 @@ def _script(entries: Iterable[SearchEntry]) -> str:
         (polity_id, kind, [*map(_row, group)])
         for (polity_id, kind), group in groupby(entries, key=attrgetter("polity", "kind"))
     ]
-    return _call("Matching.add", {"letters": letters, "groups": groups})
-
-
-def _call(function: str, data: object) -> str:
-    return f"{function}({json.dumps(data, ensure_ascii=False, separators=(',', ':'))});\n"
+    return script_call("Matching.add", {"letters": letters, "groups": groups})
 
 
 def _row(entry: SearchEntry) -> tuple[str, ...]:

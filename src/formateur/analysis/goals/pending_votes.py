@@ -17,7 +17,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Literal
 
-from formateur.constitution.consequences import dissolution_at
+from formateur.constitution.consequences import first_dissolution
 from formateur.constitution.decisions import Decision, DecisionKind, Path
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import is_deputy_step
@@ -441,4 +441,4 @@ def dissolution_ahead(situation: Situation, procedure: Procedure, step: str | No
         for deadline in procedure.deadlines.values()
         if str(deadline.from_).partition(".")[0] in steps
     ]
-    return next(filter(None, (dissolution_at(procedure, target) for target in targets)), None)
+    return first_dissolution(procedure, targets)

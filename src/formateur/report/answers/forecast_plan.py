@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
 from formateur.analysis.assessment import assess
+from formateur.analysis.findings.finding import authors_of
 from formateur.forecasting.cabinets import CabinetForecast
 from formateur.forecasting.opportunity import Opportunity
 from formateur.forecasting.prediction import Prediction, Unavailable, Withheld
@@ -195,7 +196,7 @@ def describe_favorite(cabinets: CabinetForecast, when: str | None = None) -> Dra
         return draft("forecast-open")
     leader = int(cabinets.chances[favorite].argmax())
     broken = tables.sampled_statements(opportunity).broken_by(favorite, leader)
-    authors = dict.fromkeys(author for active in broken for author in active.commitment.by)
+    authors = authors_of(broken)
     newest = max(broken, key=lambda active: active.latest.day, default=None)
     return draft(
         "forecast-cabinet" if chance >= CLEAR_FAVORITE else "forecast-no-favorite",

@@ -1,6 +1,6 @@
 """The next steps in law: the coming vote, its thresholds, deadlines, and what failure brings."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from fractions import Fraction
 from itertools import chain, groupby
@@ -27,6 +27,7 @@ from formateur.analysis.goals.pending_votes import (
 from formateur.constitution.consequences import (
     Sanction,
     dissolution_at,
+    first_dissolution,
     is_formality,
     last_chance_after,
     sanction_of,
@@ -39,7 +40,7 @@ from formateur.constitution.step_text import (
     step_label,
     verb_phrase,
 )
-from formateur.constitution.steps import WITHOUT_LIMIT, End, Motion, Step, motion_key
+from formateur.constitution.steps import WITHOUT_LIMIT, Motion, Step, motion_key
 from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.model.fates import Fate
 from formateur.record.situation import Situation
@@ -404,12 +405,12 @@ def _describe_last_resort(situation: Situation, name: str, following: str) -> It
     if (
         step
         and is_other_office
-        and not _first_dissolution(procedure, (edge.target for edge in step.transitions()))
+        and not first_dissolution(procedure, (edge.target for edge in step.transitions()))
     ):
         return
     start = name if step else situation.stage or ""
     later = map(procedure.successors, sorted(procedure.reachable_steps(start)))
-    if end := _first_dissolution(procedure, chain([following], *later)):
+    if end := first_dissolution(procedure, chain([following], *later)):
         is_next = dissolution_at(procedure, following) is not None
         period = format_period(end.election_within)
         yield say(
@@ -427,10 +428,6 @@ def _describe_last_resort(situation: Situation, name: str, following: str) -> It
         )
     elif not is_other_office:
         yield from _describe_powers(situation)
-
-
-def _first_dissolution(procedure: Procedure, targets: Iterable[str]) -> End | None:
-    return next(filter(None, (dissolution_at(procedure, name) for name in targets)), None)
 
 
 def _describe_next_step(situation: Situation, name: str, step: Step) -> Iterator[Sentence]:
@@ -472,7 +469,7 @@ def _describe_removal(situation: Situation) -> Iterator[Sentence]:
             choices = (
                 procedure.successors(str(motion.passed)) if motion.passed in procedure.steps else ()
             )
-            if end := _first_dissolution(procedure, choices):
+            if end := first_dissolution(procedure, choices):
                 yield say(
                     "law-fall-may-dissolve", rule_evidence(situation, cite=end.cite), cite=end.cite
                 )

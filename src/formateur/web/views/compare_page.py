@@ -1,6 +1,5 @@
 """The page "Compare": the tables of ``list``, and the formations that are followed daily."""
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
@@ -50,7 +49,7 @@ from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.polity_cache import cached_for_polity
 from formateur.web.addresses import day_address
 from formateur.web.figures.hemicycle import BOX
-from formateur.web.render import EXPORT_SCRIPTS, render, typeset
+from formateur.web.render import EXPORT_SCRIPTS, render, script_call, typeset
 from formateur.web.views.formation_list import ListedFormation
 from formateur.web.views.home_page import record_day
 from formateur.web.views.polity_page import PolityPage
@@ -262,7 +261,7 @@ def _script(
         "columns": [_column(table, column, classification) for column in columns],
         "places": [_place(polity, columns, own) for polity, own in rows.items()],
     }
-    return f"Compare.add({json.dumps(data, ensure_ascii=False, separators=(',', ':'))});\n"
+    return script_call("Compare.add", data)
 
 
 def _column(table: str, column: Column, classification: Classification | None) -> dict[str, Any]:

@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from functools import cache
 from heapq import nlargest
 from itertools import islice
 
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.polity import Polity
 from formateur.report.document.messages import phrase
 from formateur.report.timeline.follow import FollowedCountry, evenings_between, follow, follow_all
@@ -18,7 +19,6 @@ from formateur.web.views.home_page import describe_ends, first_dates, next_dates
 from formateur.web.views.tiles import world_tiles
 
 WORLD = "follow"
-ONE_DAY = timedelta(days=1)
 MAX_ENTRIES = 10  # on the page, and in the feed of a polity
 MAX_WORLD_ENTRIES = 50
 

@@ -1,19 +1,17 @@
 """The rows of "My countries". The home page loads them once a reader has chosen a country."""
 
-import json
 from collections.abc import Iterable
 from typing import Any
 
 from formateur.report.document.messages import format_day, phrase
-from formateur.web.render import typeset
+from formateur.web.render import script_call, typeset
 from formateur.web.views.follow_page import links_to_feeds
 from formateur.web.views.tiles import Item, Tile
 
 
 def rows_script(tiles: Iterable[Tile]) -> str:
     """Return every polity's row by its id, as a script: a page on a disk reads no JSON."""
-    rows = {tile.polity: country_row(tile) for tile in tiles}
-    return f"MyCountries.add({json.dumps(rows, ensure_ascii=False, separators=(',', ':'))});\n"
+    return script_call("MyCountries.add", {tile.polity: country_row(tile) for tile in tiles})
 
 
 def country_row(tile: Tile) -> dict[str, Any]:
