@@ -7,7 +7,7 @@ lists it, and it ends only if they say so.
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any
 
 from formateur.formatting import capitalize, format_date
 from formateur.record import events
@@ -28,8 +28,8 @@ class Doubt:
 
     Attributes
     ----------
-    id, kind
-        Its id on record, and whether it is a ``pledge`` or a ``dispute``.
+    id
+        Its id on record.
     text
         It in words, with its date; of a pledge, only the part that is in doubt.
     ending
@@ -37,7 +37,6 @@ class Doubt:
     """
 
     id: str
-    kind: Literal["pledge", "dispute"]
     text: str
     ending: dict[str, Any]
 
@@ -75,7 +74,7 @@ def _pledges(event: EventBody, before: Situation, after: Situation) -> Iterator[
         if part != pledge:
             lift["towards"] = list(part.targets)
         text = f"{describe_commitment(part, after)} ({format_date(active.latest.day)})"
-        yield Doubt(name, "pledge", capitalize(text), {"lifts": lift})
+        yield Doubt(name, capitalize(text), {"lifts": lift})
 
 
 def _undoubted_part(
@@ -147,4 +146,4 @@ def _disputes(event: EventBody, before: Situation, after: Situation) -> Iterator
             continue
         sides, day = describe_names(dispute.between, after), format_date(span.entry.day)
         text = f"The dispute of {sides} over {dispute.about} ({day})"
-        yield Doubt(name, "dispute", text, {"settles": name})
+        yield Doubt(name, text, {"settles": name})
