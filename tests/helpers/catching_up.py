@@ -21,6 +21,7 @@ from formateur.record.events import Act, GovernmentChange, HeldBallot
 from formateur.record.model.event import Entry, Event
 from formateur.record.model.merged_events import MergeStatus
 from formateur.record.model.ranges import ONE_DAY, DayRange
+from formateur.record.model.schema import Patron
 from formateur.record.model.yaml_document import Document
 from formateur.record.replay.builder import StateBuilder
 from formateur.storage.checks.validation import record_problems
@@ -51,7 +52,8 @@ STEPS = {
 def release(formation: fm.Formation, last_day: date, without: Sequence[Entry] = ()) -> fm.Polity:
     """A library that has one formation, up to a day."""
     entries = tuple(e for e in formation.entries if e.day <= last_day and e not in without)
-    undated = {"patrons": {}, "seating": ()}  # they may name a bloc that forms later
+    patrons = {key: Patron(name=patron.name) for key, patron in formation.patrons.items()}
+    undated = {"patrons": patrons, "seating": ()}  # they may name a bloc that forms later
     header = formation.header.model_copy(update={"until": None, "as_of": last_day, **undated})
     shortened = replace(formation, header=header, entries=entries, read_snapshot=None)
     polity = replace(

@@ -8,6 +8,7 @@ from functools import cache
 import pytest
 
 import formateur as fm
+from formateur.record.model.ranges import DayRange
 from formateur.storage.files import load_period
 from formateur.web.views.polity_page import PolityPage
 from helpers.samples import sampled
@@ -44,8 +45,17 @@ def without_what_came_after(formation: fm.Formation, day: date) -> fm.Formation:
     entries = tuple(entry for entry in formation.entries if entry.known <= day)
     events = tuple(entry.event for entry in entries if not entry.is_history)
     header = formation.header.model_copy(update={"events": events})
-    polity = formation.polity
-    polity = replace(polity, history=tuple(e for e in polity.history if e.known <= day))
+    whole = formation.polity
+
+    def read(polity: fm.Polity, days: DayRange) -> fm.Formation:
+        period = whole.period(days.id)
+        polity.snapshots[days.begins] = period.state_before  # the cache is of the whole history
+        known = tuple(entry for entry in period.entries if entry.known <= day)
+        return replace(period, polity=polity, entries=known)
+
+    history = tuple(entry for entry in whole.history if entry.known <= day)
+    polity = replace(whole, history=history, read_period=read)
+    polity.snapshots[formation.begins] = formation.state_before
     shortened = replace(formation, entries=entries, header=header, polity=polity)
     vars(shortened)["ends"] = formation.ends  # where the record ends is told on every day
     return shortened

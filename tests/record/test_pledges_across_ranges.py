@@ -37,10 +37,17 @@ def test_a_toleration_lasts_whichever_day_it_is_entered_for(
     assert "413" in printed("brief Germany 2025-05-07 --vote censure")
 
 
-def test_a_toleration_ends_with_its_government() -> None:
-    toleration = pledge("2025-05-05", "tolerates: {candidate: [merz]}")
+@pytest.mark.parametrize("day", ["2025-05-05", "2025-05-06", "2026-03-01"])
+def test_a_toleration_ends_with_its_government(day: str) -> None:
+    toleration = pledge(day, "tolerates: {candidate: [merz]}")
     germany = germany_with(toleration, ("2027-02-01", "resigns: {who: merz}"))
     assert lasts_until(germany, "2027-01-31", "2027-02-01") == [True, False]
+
+
+def test_a_refusal_of_a_candidate_ends_no_standing_refusal_of_their_party() -> None:
+    standing = pledge("2027-01-05", "never_with: [cdu], lasts: standing")
+    newer = ("2029-04-01", "commits: {id: newer, by: [ssw], refuses: {candidate: [merz]}}")
+    assert lasts_until(germany_with(standing, ELECTION, newer), "2029-04-01") == [True]
 
 
 @pytest.mark.parametrize(

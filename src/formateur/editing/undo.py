@@ -53,7 +53,7 @@ class UserEvent:
 
 def user_events(draft: FileDraft) -> list[UserEvent]:
     """Return the events of a file in its order; raise `RecordError` if it is malformed."""
-    period = draft.record.period_on(date.max)
+    period = draft.record.latest
     groups: list[list[MergedEvent]] = []
     for event in draft.events:
         group = [event]

@@ -209,7 +209,7 @@ class FileDraft:
     @cached_property
     def events(self) -> list[MergedEvent]:
         """Its events in the order of the file, each in words and with its status."""
-        period = self.record.period_on(date.max)
+        period = self.record.latest
         merged = self.record.merged if period.overlays else _events_of_file(self.path, period)
         own = [event for event in merged if event.file == str(self.path)]
         return sorted(own, key=lambda event: event.position)
@@ -368,7 +368,7 @@ def _events_of_file(path: Path, period: Period) -> Iterator[MergedEvent]:
 
 def _double_elections(polity: Polity) -> Counter[date]:
     """Count the elections, by day, that another follows too soon to be a new one."""
-    log = polity.period_on(date.max).entries if polity.is_single_file else polity.log
+    log = polity.latest.entries if polity.is_single_file else polity.log
     held = [entry for entry in log if entry.event.kind == "election"]
     return Counter(first.day for first, second in pairwise(held) if is_same_election(first, second))
 
@@ -496,7 +496,7 @@ def _with_borrowed_names(addition: Addition, draft: FileDraft) -> Addition:
 
     The file of ``draft`` is then complete by itself, and can be passed on.
     """
-    period, own = draft.record.period_on(date.max), draft.document.data
+    period, own = draft.record.latest, draft.document.data
     sections = {"people": dict(addition.people), "parties": dict(addition.parties)}
     for name, overlay in period.overlays.items():
         if period.documents[name].name == str(draft.path):

@@ -66,7 +66,7 @@ OTHER_ACTS = {"confidence_vote": "won vote", "dissolves": "dissolution"}  # by t
 
 
 def _person(polity: Polity, person_id: str | None) -> str | None:
-    return polity.period_on(date.max).known_people[person_id].name if person_id else None
+    return polity.latest.known_people[person_id].name if person_id else None
 
 
 def _provenance(polity: Polity, event: Event) -> Row:
@@ -92,7 +92,7 @@ def _compared(table: str, polity: Polity | str) -> Iterator[Row]:
 def _all_sources(polity: Polity) -> dict[str, Source]:
     """Return the sources of a polity's history and of its overlays."""
     sources = dict(polity.sources)
-    for overlay in polity.period_on(date.max).overlays.values():
+    for overlay in polity.latest.overlays.values():
         sources |= overlay.sources
     return sources
 

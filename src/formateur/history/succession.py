@@ -159,7 +159,7 @@ def polities() -> Iterator[Polity]:
 @lru_cache(maxsize=1)  # each cell of a polity's tables asks
 def parties_by_id(polity: Polity) -> Mapping[str, Party]:
     """Return the parties of a polity, with those that its overlays define, found or rename."""
-    parties = dict(polity.period_on(date.max).known_parties)
+    parties = dict(polity.latest.known_parties)
     for entry in polity.log:
         party = getattr(entry.what, "forms", None) or getattr(entry.what, "renames", None)
         if party and (found := polity.on(entry.day, known=date.max).parties.get(party)):

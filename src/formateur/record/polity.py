@@ -102,7 +102,15 @@ class Polity:
     @property
     def ends(self) -> date:
         """The day up to which the record is kept."""
-        return self.period_on(date.max).ends
+        return self.latest.ends
+
+    @property
+    def latest(self) -> Period:
+        """The range that reaches the present.
+
+        :meta private:
+        """
+        return self.period(self.ranges[-1].id)
 
     @property
     def is_single_file(self) -> bool:

@@ -10,12 +10,12 @@ from formateur.analysis.goals.pending_votes import votes_to_government
 from formateur.analysis.goals.required_votes import required_vote
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.situation import Situation
 from formateur.reform.reformed_days import (
     DEADLOCKED,
     DISSOLVED,
     NARROW,
-    ONE_DAY,
     OPEN,
     Row,
     formation_totals,

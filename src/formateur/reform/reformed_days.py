@@ -1,7 +1,7 @@
 """Each day and each recorded vote of a formation, under the actual and the reformed rules."""
 
 from collections.abc import Iterator, Sequence
-from datetime import date, timedelta
+from datetime import date
 from functools import lru_cache
 from itertools import groupby
 from typing import Any
@@ -14,6 +14,7 @@ from formateur.constitution.steps import Motion, Step
 from formateur.formatting import join_list
 from formateur.parallel import JobRunner
 from formateur.record.descriptions import describe_commitment
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.reform.reformed_rules import Reform, ballot_ids
@@ -25,7 +26,6 @@ NEARLY_ALL = 0.8  # of the undeclared members
 
 
 BATCH_DAYS = 45  # within one job, most days reuse the previous day's answer
-ONE_DAY = timedelta(days=1)
 DEADLOCKED, NARROW, OPEN, DISSOLVED = "deadlocked", "narrow", "open", "dissolved"
 Row = dict[str, Any]
 load_cached = lru_cache(maxsize=8)(load_formation)

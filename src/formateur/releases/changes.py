@@ -74,7 +74,7 @@ def _renamings(old: Polity, new: Polity) -> Iterator[str]:
 def _names(polity: Polity) -> dict[tuple[str, str, str], str]:
     """Return the names of a polity's people and parties, by their formation, kind and id."""
     names = {}
-    for period in (*polity.formations(), polity.period_on(date.max)):
+    for period in (*polity.formations(), polity.latest):
         scope = period.id if period.header.until else ""
         for key, person in period.known_people.items():
             names[scope, "person", key] = person.name

@@ -8,7 +8,6 @@ import os
 import warnings
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date
 from functools import lru_cache, partial
 from pathlib import Path
 
@@ -223,7 +222,7 @@ def load_library_period(period_id: str, overlays: Overlays = ()) -> Period:
 def _period_by_id(polity: Polity, name: str) -> Period:
     # The library's last range reaches the present, also past an election that a user added.
     is_latest = name == library_polity(polity.id).ranges[-1].id
-    return polity.period_on(date.max) if is_latest else polity.period(name)
+    return polity.latest if is_latest else polity.period(name)
 
 
 def load_unchecked(name: str | Path | Document, *, overlays: Overlays = ()) -> Period:
@@ -239,7 +238,7 @@ def _load_period(name: str | Path | Document, overlays: Overlays, *, validate: b
     if not isinstance(name, Document):
         path = as_path(name)
         if (path / POLITY_FILE).is_file():
-            return load_polity(path, overlays=overlays, validate=validate).period_on(date.max)
+            return load_polity(path, overlays=overlays, validate=validate).latest
         if (path.parent / POLITY_FILE).is_file() and path in formation_files(path.parent).values():
             polity = load_polity(path.parent, overlays=overlays, validate=validate)
             return polity.period(f"{path.resolve().parent.name}-{path.stem}")

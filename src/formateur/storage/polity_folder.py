@@ -231,13 +231,12 @@ class PolityFolder:
         rules = self._rules(polity, days.begins, header.constitution)
         period = assemble_period(header, rules, document, polity, days)
         has_outline = not days.is_day_by_day and header.constitution != polity.id
+        read_outline = partial(self._rules, polity, days.begins, polity.id)
         period = replace(
             period,
             documents={"": document, HISTORY: history},
             starts_afresh=self._starts_afresh(period, days),
-            read_outline=partial(self._rules, polity, days.begins, polity.id)
-            if has_outline
-            else None,
+            read_outline=read_outline if has_outline else None,
         )
         return replace(period, read_snapshot=partial(self._snapshot, period))
 

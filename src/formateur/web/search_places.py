@@ -69,7 +69,7 @@ def fill_contents(polity_id: str) -> None:
 
 def _read_lasting(polity: Polity) -> dict[str, Any]:
     """Return what does not depend on today's date, and the first day of each stretch."""
-    period = polity.period_on(date.max)
+    period = polity.latest
     rules_known = (rule.known for rule in period.constitution.base.amendments if rule.known)
     all_known = max(polity.ends, period.known, *rules_known)
     situation = polity.on(all_known)

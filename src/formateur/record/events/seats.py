@@ -18,6 +18,7 @@ from formateur.record.model.schema import (
     Seats,
     number_or_map,
     split_of,
+    total_of,
 )
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import of_last_parliament
@@ -151,7 +152,7 @@ class SeatList(EventBody):
     def _check_total(self) -> SeatList:
         numbers = [*self.seats.values(), self.vacant, self.not_called]
         are_plain = all(isinstance(number, int) for number in numbers)
-        total = sum(sum(split_of(number).values()) for number in numbers)
+        total = sum(total_of(number) for number in numbers)
         total += getattr(self, "not_listed", 0)
         if (size := max(total, self.members or 0)) > MAX_MEMBERS:
             raise ValueError(
@@ -165,7 +166,7 @@ class SeatList(EventBody):
 
     @property
     def seats_not_called(self) -> int:
-        return sum(split_of(self.not_called).values())
+        return total_of(self.not_called)
 
     def split_not_called(self, procedure: Procedure) -> dict[str, int]:
         """Return the seats not yet called by group or house; a bare number is the lower house's."""
@@ -239,7 +240,7 @@ class SeatList(EventBody):
 
     def describe_seats(self, situation: Situation) -> str:
         """List the parties with their seats, and then the seats that are not yet called."""
-        seats = {party: sum(split_of(split).values()) for party, split in self.seats.items()}
+        seats = {party: total_of(split) for party, split in self.seats.items()}
         listed = [f"{situation.name(party)} {number}" for party, number in seats.items() if number]
         if self.seats_not_called:
             listed.append(f"{self.seats_not_called} not yet called")
@@ -449,7 +450,7 @@ class SeatsHeld(SeatList):
         If a governing party loses seats by this count, these are the parties that are new to the
         chamber and whose side is not on record.
         """
-        held = {party: sum(split_of(seats).values()) for party, seats in self.seats.items()}
+        held = {party: total_of(seats) for party, seats in self.seats.items()}
         governing = [party for party in before.parties if before.side_of(party)]
         has_lost = any(held.get(party, 0) < before.lower_seats_of(party) for party in governing)
         if not has_lost or before.follows_election:

@@ -92,7 +92,8 @@ class Commit(EventBody):
         earlier = [ending for ending in endings if builder.is_earlier(ending.active.latest, entry)]
         builder.end_pledges(earlier, entry)
         elected = builder.state.election_day or date.min
-        if any(active.latest.day < elected for active in builder.commitments.values()):
+        days = (active.latest.day for active in builder.commitments.values())
+        if not entry.is_added and any(day < elected for day in days):
             builder.end_pledges(restated_by(self.terms, builder.situation()), entry)
 
     def describe(self, situation: Situation) -> str:

@@ -693,6 +693,11 @@ def entries_of(
     return entries
 
 
+def names_in(entries: Iterable[Entry]) -> set[str]:
+    """Return the ids that the events of some ``entries`` name, of whatever kind."""
+    return {reference.name for entry in entries for reference in entry.references}
+
+
 def sort_entries(entries: Iterable[Entry]) -> tuple[Entry, ...]:
     """Sort entries by `Entry.order`; those of equal order stay as they are in their file."""
     return tuple(sorted(entries, key=lambda entry: entry.order))

@@ -41,7 +41,7 @@ from formateur.constitution.state import (
 from formateur.errors import ModelError, ProcedureError
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Custom
-from formateur.record.model.event import Entry, Rank, Subject, is_earlier, sort_entries
+from formateur.record.model.event import Entry, Rank, Subject, is_earlier, names_in, sort_entries
 from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Fate, Gravity
 from formateur.record.model.schema import (
     Party,
@@ -199,10 +199,14 @@ class StateBuilder:
             setattr(twin, key, _copied(getattr(self, key)))
         return twin
 
-    def profile_sources(self) -> set[str]:
-        """Return the ids of the sources that the profiles of the parties and blocs cite."""
+    def standing_names(self) -> set[str]:
+        """Return the ids that the `standing_entries` name, the heads, and the profiles' sources."""
+        names = names_in(self.standing_entries())
+        names.update(head.who for head in self.state.heads if head.who)
         actors: list[Party | Bloc] = [*self.parties.values(), *self.blocs.values()]
-        return {name for actor in actors if actor.profile for name in actor.profile.sources}
+        for actor in actors:
+            names.update(actor.profile.sources if actor.profile else ())
+        return names
 
     def standing_entries(self) -> tuple[Entry, ...]:
         """Return the events on which the state rests, or which still hold, oldest first."""

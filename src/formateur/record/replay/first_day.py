@@ -3,12 +3,11 @@
 The state itself goes on from the day before. ``unwatched.py`` says what of it ends there.
 """
 
-from collections.abc import Iterable
 from dataclasses import replace
 
 from formateur.constitution import engine
 from formateur.constitution.state import Dissolution, HeadOfGovernment
-from formateur.record.model.event import Entry, Subject
+from formateur.record.model.event import Entry, Subject, names_in
 from formateur.record.model.schema import (
     INTERIM_STATUSES,
     FormerName,
@@ -22,7 +21,6 @@ from formateur.record.replay import unwatched
 from formateur.record.state.blocs import Bloc
 from formateur.record.state.chambers import UPPER, chamber_sizes, describe_ungrouped_seats
 from formateur.record.state.situation_parts import Cabinet
-from formateur.voting.references import Reference
 lazy from formateur.record.replay.builder import StateBuilder
 
 
@@ -96,11 +94,9 @@ def _define_names(builder: StateBuilder) -> None:
     """Add the people and sources of the header, and those that the range's history names."""
     period, polity = builder.period, builder.period.polity
     history = [entry for entry in polity.history if entry.day in period.days]
-    named = _names_in(reference for entry in history for reference in entry.references)
-    heads = {head.who for head in builder.state.heads if head.who}
-    named |= _names_in(item for entry in builder.standing_entries() for item in entry.references)
+    named = names_in(history) | builder.standing_names()
     people = dict(builder.named_people)
-    for key in sorted((named | heads) & polity.file.people.keys()):
+    for key in sorted(named & polity.file.people.keys()):
         party = people[key].party if key in people else None
         people[key] = polity.file.people[key].of_party(party)
     for entry in history:
@@ -112,7 +108,6 @@ def _define_names(builder: StateBuilder) -> None:
     builder.named_people = people | period.header.people
     builder.people = {**builder.named_people, **period.own_people, **builder.named_people}
 
-    named |= builder.profile_sources()
     cited = builder.cited | {key: item for key, item in polity.sources.items() if key in named}
     for entry in builder.standing_entries():  # another file may give their ids to other sources
         for key in period.header.sources.keys() & entry.event.all_sources:
@@ -124,10 +119,6 @@ def _define_names(builder: StateBuilder) -> None:
     leaders, builder.leaders = builder.leaders, {}
     for entry in leaders.values():  # unless the header names another
         entry.what.apply(entry, builder)
-
-
-def _names_in(references: Iterable[Reference]) -> set[str]:
-    return {reference.name for reference in references}
 
 
 # --- rules and offices ----------------------------------------------------------------------------

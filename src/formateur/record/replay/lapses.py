@@ -6,13 +6,13 @@ works that out. Each function here yields a `PledgeEnd` for all that one kind of
 
 =========================  =====================================================================
 a deal, or a cabinet       what its parties had said to the contrary; their older deals
-a newer pledge             what its authors had said to the contrary
+a newer pledge             what its authors had said to the contrary, or before the election
 an exit, or failed talks   what tied the parties to each other
 a decided motion           the ``votes`` on it. Other kinds outlast a failed ballot
 a filled office            the pledges on who gets it, from the next morning
 a formation that is over   what was about it: rivals, conditions, boycotts, broken refusals
 the end of followed days   the record's pledges on the government, other than a toleration
-the end of a government    the ``votes`` on it, and what was promised when it was formed
+the end of a government    the ``votes`` on it, its toleration, what was promised as it formed
 a new government           pledges to vote against the last
 a dissolution              the record's refusals from the last formation
 an election                all but the campaign's pledges, and those whose ``lasts`` says so
@@ -263,19 +263,29 @@ def superseded_by(new: Commitment, earlier: Pledges, procedure: Procedure) -> It
 
 
 def restated_by(new: Commitment, situation: Situation) -> Iterator[PledgeEnd]:
-    """Yield the refusals from before the last election, of parties on which ``new`` is newer."""
-    if new.members or not situation.procedure.is_on_government(
-        getattr(new.subject, "office", None)
-    ):
+    """Yield the record's refusals from before the election, of parties on which it has a ``new``.
+
+    The record words them anew for each parliament, and would then lift only the new wording.
+    """
+    office = getattr(new.subject, "office", None)
+    if new.members or not situation.procedure.is_on_government(office):
         return
     names = (*new.targets, *getattr(new.when, "cabinet", ()))
     authors, named = situation.parties_of(new.by), {*names, *parties_behind(names, situation)}
     for active in situation.commitments.values():
         old = active.commitment
-        is_older = active.latest.day < (situation.state.election_day or date.min)
-        is_refusal = isinstance(old, NeverWith | NotRelyingOn)
-        if is_older and is_refusal and set(situation.parties_of(old.by)).intersection(authors):
+        if not (isinstance(old, NeverWith | NotRelyingOn) and _is_unrepeated(active, situation)):
+            continue
+        if set(situation.parties_of(old.by)).intersection(authors):
             yield PledgeEnd(active, without_targets(old, named))
+
+
+def _is_unrepeated(active: ActiveCommitment, situation: Situation) -> bool:
+    """True if the record has an election since its last word on a pledge; users repeat nothing."""
+    election = situation.basis.get(Subject.ELECTION)
+    if election is None or election.is_added or active.latest.is_added:
+        return False
+    return active.latest.day < election.day
 
 
 # --- parties that part ----------------------------------------------------------------------------
@@ -352,6 +362,15 @@ def _is_promise_on_government(pledge: Commitment, procedure: Procedure) -> bool:
     return procedure.is_on_government(pledge.subject.office)
 
 
+def tolerations_of(head: str | None, today: date, pledges: Pledges) -> Iterator[PledgeEnd]:
+    """Yield the tolerations of a ``head`` whose government falls ``today``, whenever they began."""
+    for active in pledges:
+        pledge = active.commitment
+        is_on_head = isinstance(pledge, Tolerates) and head in pledge.targets
+        if is_on_head and active.latest.day < today and not pledge.lasts:
+            yield PledgeEnd(active)
+
+
 def opposition_before(start: date, pledges: Pledges) -> Iterator[PledgeEnd]:
     """Yield the pledges to vote against a government, made before the ``start`` of a new head's."""
     for active in pledges:
@@ -375,14 +394,10 @@ def is_settled(formed: date, next_day: date, situation: Situation) -> bool:
 
 def of_formation(pledges: Pledges, situation: Situation) -> Iterator[PledgeEnd]:
     """Yield those of the ``pledges`` that were only about how the government came into office."""
-    election = situation.basis.get(Subject.ELECTION)
     for active in pledges:
         pledge = active.commitment
-        # The record says anew for each parliament what still holds. A user need not.
-        is_recorded = election is not None and not (election.is_added or active.latest.is_added)
-        if election and is_recorded and active.latest.day < election.day:
-            yield PledgeEnd(active)
-        elif not (_is_on_sitting_government(pledge, situation) or _is_lasting(pledge, situation)):
+        stays = _is_on_sitting_government(pledge, situation) or _is_lasting(pledge, situation)
+        if not stays or _is_unrepeated(active, situation):
             yield PledgeEnd(active)
 
 
@@ -397,10 +412,8 @@ def of_followed_formation(situation: Situation) -> Iterator[PledgeEnd]:
         if active.latest.is_added or _is_lasting(pledge, situation):
             continue
         is_own_word = pledge.basis == "stated" and pledge.level >= Firmness.PLEDGE
-        is_toleration = isinstance(pledge, Tolerates) and _is_on_sitting_government(
-            pledge, situation
-        )
-        if not (is_toleration and is_own_word):
+        is_on_head = _is_on_sitting_government(pledge, situation)
+        if not (isinstance(pledge, Tolerates) and is_on_head and is_own_word):
             yield PledgeEnd(active)
 
 
@@ -420,10 +433,8 @@ def _is_on_sitting_government(pledge: Commitment, situation: Situation) -> bool:
         return True
     if not isinstance(pledge.subject, Candidacy):
         return False
-    head = situation.government.head
-    is_on_head = head in pledge.targets or situation.party_of(head) in situation.parties_of(
-        pledge.targets
-    )
+    head, named = situation.government.head, situation.parties_of(pledge.targets)
+    is_on_head = head in named or situation.party_of(head) in named
     return is_on_head and situation.procedure.is_on_government(pledge.subject.office)
 
 
@@ -486,9 +497,8 @@ def of_last_parliament(election: Entry, situation: Situation) -> Iterator[Pledge
     is_counted = seated and not election.what.seats_not_called
     for active in situation.commitments.values():
         has_seats = any(map(situation.seats_of, situation.parties_of(active.commitment.by)))
-        if is_counted and not has_seats:
-            yield PledgeEnd(active)
-        elif not _outlasts_election(active, election, campaign, situation):
+        is_out = is_counted and not has_seats
+        if is_out or not _outlasts_election(active, election, campaign, situation):
             yield PledgeEnd(active)
 
 

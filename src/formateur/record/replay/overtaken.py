@@ -61,6 +61,9 @@ def _end_pledges_on_old_government(builder: StateBuilder, entry: Entry, before: 
     pledges, procedure = builder.commitments.values(), builder.procedure_on(builder.day)
     promises = lapses.of_last_formation(formed, old.who, builder.day, pledges, procedure)
     builder.end_pledges(promises, entry)
+    if entry.event.kind != "election":  # one from the campaign is about the next government
+        pledges = builder.commitments.values()
+        builder.end_pledges(lapses.tolerations_of(old.who, builder.day, pledges), entry)
 
 
 def _end_opposition_to_predecessor(builder: StateBuilder, entry: Entry, before: State) -> None:

@@ -2,7 +2,7 @@
 
 >>> import formateur as fm
 >>> germany = fm.load("Germany")
->>> state = germany.period_on(date.max).state_before
+>>> state = germany.latest.state_before
 >>> load_snapshot(dump_snapshot(state, germany), germany) == state
 True
 """

@@ -24,7 +24,7 @@ seats and cabinet, in leaders' years the next election
 
 from dataclasses import replace
 
-from formateur.record.model.event import Subject
+from formateur.record.model.event import COMMITMENTS, Subject, names_in
 from formateur.record.model.schema import split_of
 from formateur.record.replay.deadline_watch import DeadlineWatch
 from formateur.record.replay.overtaken import end_followed_pledges
@@ -56,6 +56,7 @@ def end_before(following: Period, builder: StateBuilder) -> None:
     builder.incoming, builder.outgoing, builder.deal = Cabinet(), Cabinet(), None
     if builder.period.is_day_by_day and following.polity.has_only_leader(following.begins):
         _end_parliament(builder)
+    _forget_people_and_sources(builder)
 
 
 def end_steps(builder: StateBuilder) -> None:
@@ -86,33 +87,37 @@ def forget_unnamed(builder: StateBuilder) -> None:
         unknown=tuple(filter(situation.seats_of, cabinet.unknown)),
     )
     if period.is_day_by_day or period.opens_with_election:
-        blocs, builder.blocs = builder.blocs, {}
-        for entry in builder.standing_entries():
-            if entry.overlay or entry.event.kind in ("commits", "changes"):
-                names = (item.name for item in entry.references)
-                builder.blocs |= {name: blocs[name] for name in names if name in blocs}
+        entries = builder.standing_entries()
+        named = names_in(item for item in entries if item.overlay or item.event.kind in COMMITMENTS)
+        builder.blocs = {key: bloc for key, bloc in builder.blocs.items() if key in named}
+    _forget_parties(builder)
+    _forget_people_and_sources(builder)
 
-    named, lasting = {head.who for head in builder.state.heads}, {*builder.leaders}
-    for entry in builder.standing_entries():
-        named.update(item.name for item in entry.references)
-        if entry.event.kind in ("commits", "changes") or entry.what.fate:
-            lasting.update(item.name for item in entry.references)
-    lasting.update(situation.parties_of((*cabinet.parties, *cabinet.support, *builder.blocs)))
+
+def _forget_parties(builder: StateBuilder) -> None:
+    """Keep the parties that have seats or are named, the largest first, as the polity has them."""
+    situation, polity = builder.situation(), builder.period.polity
+    entries, cabinet = builder.standing_entries(), builder.cabinet
+    kept = names_in(item for item in entries if item.what.fate or item.event.kind in COMMITMENTS)
+    kept.update(situation.parties_of((*cabinet.parties, *cabinet.support, *builder.blocs)))
+    kept.update(builder.leaders)
     for key in filter(situation.seats_of, situation.parties):
-        lasting.update((key, *situation.parties[key].follows))
+        kept.update((key, *situation.parties[key].follows))
     if situation.is_counting:
-        lasting.update(item.name for entry in period.opening_entries for item in entry.references)
-    renamed = {getattr(entry.what, "renames", None) for entry in period.polity.added}
-    parties = {}
-    for key in sorted(builder.parties, key=lambda key: -situation.lower_seats_of(key)):
-        party, recorded = builder.parties[key], period.polity.file.parties.get(key)
+        kept |= names_in(builder.period.opening_entries)
+    renamed = {getattr(entry.what, "renames", None) for entry in polity.added}
+    parties, builder.parties = builder.parties, {}
+    for key in sorted(parties, key=lambda key: -situation.lower_seats_of(key)):
+        party, recorded = parties[key], polity.file.parties.get(key)
         if recorded and key not in renamed:
             is_regrouped = party.group and not recorded.group
             party = recorded.model_copy(update={"group": party.group}) if is_regrouped else recorded
-        if key in lasting:
-            parties[key] = party
-    builder.parties = parties
-    named |= builder.profile_sources()
+        if key in kept:
+            builder.parties[key] = party
+
+
+def _forget_people_and_sources(builder: StateBuilder) -> None:
+    named = builder.standing_names()
     builder.named_people = {key: who for key, who in builder.named_people.items() if key in named}
     cited = builder.cited.items()
     builder.cited = {key: source for key, source in cited if key.rpartition("/")[2] in named}

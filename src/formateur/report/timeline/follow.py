@@ -205,12 +205,12 @@ def news_index(polity_id: str, *, with_own: bool = True) -> NewsIndex:
 
 def last_known_dates(polity: Polity) -> list[UpcomingDate]:
     """Return what was to come on the last day of a polity's record."""
-    period = polity.period_on(date.max)
+    period = polity.latest
     return upcoming_dates(period.on(max(period.ends, period.known), known=date.max))
 
 
 def _index(polity: Polity) -> NewsIndex:
-    period = polity.period_on(date.max)
+    period = polity.latest
     news = (evening.day for evening in evenings_between(polity) if evening.lines)
     dates = (due.day for due in last_known_dates(polity))
     return NewsIndex(

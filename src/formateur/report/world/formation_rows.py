@@ -40,7 +40,9 @@ def formation_rows(polity: Polity) -> dict[str, list[WorldRow]]:
         found = {"patrons": [_patron_cells(act, period) for act in patron_acts(period)]}
         found["pledges"] = _replay_pledges(builder, period)
         last = builder.apply_until(max(builder.day, period.ends)).situation()
-        found["ballots"] = [_vote_cells(vote, last) for vote in last.votes]
+        found["ballots"] = [
+            _vote_cells(vote, last) for vote in last.votes if vote.entry.day in period.days
+        ]
         for table, rows in found.items():
             for number, cells in enumerate(rows, 1):
                 day = cells["day"] or period.begins

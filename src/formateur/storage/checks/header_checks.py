@@ -10,6 +10,7 @@ from formateur.constitution.checks.examples import condition_uses
 from formateur.constitution.procedure import Procedure
 from formateur.errors import suggest
 from formateur.record.model.commitments import POLITY
+from formateur.record.model.event import names_in
 from formateur.record.model.schema import membership_problems, split_of
 from formateur.record.period import Period
 from formateur.record.replay.inspection import Inspection, ProblemCollector
@@ -198,9 +199,8 @@ def _check_sources(
 ) -> None:
     """Warn of sources that are listed but never cited."""
     used = {mention.name for mention in all_mentions if mention.kind is ReferenceKind.SOURCE}
-    for entry in record.entries:
-        if entry.is_history:
-            used.update(item.name for item in entry.references if item.kind is ReferenceKind.SOURCE)
+    used |= names_in(entry for entry in record.entries if entry.is_history)
+    used |= record.opening.standing_names()
     for party in record.file.parties.values():
         used |= {position.source for position in party.positions.values()}
     for overlay, sources in _sections_by_file(record, "sources"):

@@ -157,14 +157,13 @@ class OverlayReader:
         polity = period.polity
         if period.begins <= polity.begins:
             return False
-        if (
-            not corrected_names(polity.added)
-            and min(polity.changed_days, default=date.max) > period.begins
-        ):
+        if corrected_names(polity.added):  # they hold on every day
+            return True
+        if all(day > period.begins for day in polity.changed_days):
             return False
         previous = polity.period_on(period.begins - ONE_DAY)
         is_touched = any(previous.begins <= day <= period.begins for day in polity.changed_days)
-        return is_touched or bool(corrected_names(polity.added)) or self.opens_otherwise(previous)
+        return is_touched or self.opens_otherwise(previous)
 
     def _gap(self, polity: Polity, days: DayRange) -> RecordGap:
         """Return the days of which only users' events are known, as the range ``days`` opens.
@@ -172,7 +171,7 @@ class OverlayReader:
         They run from the end of the library's record to the last added event that is no note. A
         user's "nothing else has happened" in an earlier range moves their start.
         """
-        if not self.base.period_on(date.max).header.as_of:
+        if not self.base.latest.header.as_of:
             return NO_GAP  # a self-contained file that claims to be whole
         complete_until, last_news = self.base.ends, date.min
         for entry in polity.added:

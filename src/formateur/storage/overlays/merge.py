@@ -35,7 +35,7 @@ A twin may also be in a colleague's file. If it then proves a misfit, neither ev
 from bisect import bisect_left
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import timedelta
 from functools import lru_cache
 from pathlib import Path
 
@@ -179,7 +179,7 @@ def _periods_near(base: Polity, written: Sequence[Event]) -> list[Period]:
         if event.replaces:
             days.add(day_of_reference(event.replaces))
     if not days:
-        return [base.period_on(date.max)]
+        return [base.latest]
     near = set()
     for day in days:
         near |= {day - WINDOW, day, day + WINDOW}
