@@ -13,6 +13,7 @@ from unittest.mock import patch
 import pytest
 
 import formateur as fm
+from formateur.errors import BrokenFileWarning
 from formateur.record.catalog import cache
 from formateur.record.catalog.library import LIBRARY, formation_files
 from formateur.record.model.event import Entry
@@ -155,10 +156,13 @@ def divide(folder: Path, formation: fm.Formation, cut: date) -> None:
     """Divide the file of a ``formation`` in two, of which the second begins on the ``cut``."""
     path = formation_files(folder)[formation.id]
     data = dict(read_yaml(path).data)
+    # These sections are undated, and may name a bloc of the other half.
+    data.pop("seating", None)
+    data["patrons"] = {key: {"name": patron.name} for key, patron in formation.patrons.items()}
     days = [event.day for event in formation.header.events]
     before = [event for event, day in zip(data["events"], days, strict=True) if day < cut]
     after = [event for event, day in zip(data["events"], days, strict=True) if day >= cut]
-    kept = ("format", "title", "constitution", "until", "as_of", "seating", "patrons", "sources")
+    kept = ("format", "title", "constitution", "until", "as_of", "patrons", "sources")
     second = {key: data[key] for key in kept if key in data}
     second |= {"formation": f"{folder.name}-{cut}", "begins": cut, "events": after}
     first = data | {"until": cut - ONE_DAY, "events": before}
@@ -281,5 +285,46 @@ def test_what_was_known_later_stays_out_of_the_next_range() -> None:
     text = "format: 2\noverlay: mine\npolity: germany\nevents:\n"
     text += f"- {{date: 2025-05-06, known: 2025-05-20, unchecked: true, commits: {pledge}}}\n"
     germany = fm.load("Germany", overlays=[parse_yaml(text, "mine.yaml")])
-    days = ("2025-05-19", "2025-05-20", "2025-05-07")
-    assert ["late" in germany.on(day).commitments for day in days] == [False, True, False]
+    days = ("2025-05-19", "2025-05-20", "2025-05-07", "2026-01-01")
+    assert ["late" in germany.on(day).commitments for day in days] == [False, True, False, True]
+    assert germany.on("2025-06-01", known="2025-05-01").government.head == "scholz"
+
+
+# --- an error in a user's event -------------------------------------------------------------------
+
+
+def write_own_record(home: Path, event: str) -> Path:
+    path = home / "records" / "iraq.yaml"
+    path.parent.mkdir()
+    note = "- {date: 2022-02-06, unchecked: true, incident: A note of mine, news: true}"
+    text = f"format: 2\noverlay: your-record\npolity: iraq\nevents:\n{note}\n- {{{event}}}\n"
+    path.write_text(text, "utf-8")
+    return path
+
+
+def test_an_impossible_event_leaves_every_day_answerable(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    library = fm.load("Iraq")
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    path = write_own_record(
+        tmp_path, "date: 2023-01-10, unchecked: true, seats: {kdp: -99, puk: 99}"
+    )
+    iraq = fm.load("Iraq")
+    (problem,) = iraq.merged[1].problems
+    assert (problem.file, problem.line) == (str(path), 6)
+    for day in ("2022-02-06", "2023-01-10", "2026-01-01"):
+        assert iraq.on(day).seats == library.on(day).seats
+
+
+@pytest.mark.parametrize("fault", ["comits: {id: x}", "seats: 5", "commits: {id: x, by: [kdp]}"])
+def test_a_malformed_event_leaves_the_days_before_it_answerable(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, fault: str
+) -> None:
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    write_own_record(tmp_path, f"date: 2023-01-10, unchecked: true, {fault}")
+    with pytest.warns(BrokenFileWarning, match=r"iraq\.yaml:6:"):
+        assert "with events of your own" in fm.brief("Iraq", date="2022-02-06").title
+    for day in ("2023-01-10", None):  # these answers might depend on it
+        with pytest.raises(fm.RecordError, match=r"iraq\.yaml:6:"):
+            fm.brief("Iraq", date=day)

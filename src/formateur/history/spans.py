@@ -23,7 +23,8 @@ def entries_between(
                 if max(entry.day, entry.known) <= last and news_day(entry, period) >= first:
                     entries.append(entry)
             yield period, entries
-            if days.begins <= first and period.state_before["last_known"] < first:
+            disclosures = period.state_before["disclosures"]
+            if days.begins <= first and not any(day >= first for day in disclosures):
                 return
 
 

@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from formateur.errors import FormateurError
+from formateur.errors import FormateurError, RecordError
 
 if TYPE_CHECKING:
     from formateur.record.period import Period
@@ -151,15 +151,21 @@ def locate(
     place: str, date: DateArgument = None, overlays: OverlayPaths = None
 ) -> tuple[Period, dt.date | None]:
     """Load the period that a place names, and return it with the day named, if any."""
-    from formateur.storage.files import load_library_period, load_period
+    from formateur.record.catalog.library import polity_id_of
+    from formateur.storage.files import load_library_period, load_period, without_later_faults
     from formateur.storage.lookup import find_in_library, find_period
 
     place, day = place_and_day(place, date)
-    if isinstance(place, LibraryName):
-        name, day = find_in_library(place, day)
-        return load_library_period(name, as_tuple(overlays)), day
-    name, day = find_period(place, day)
-    return load_period(name, overlays=as_tuple(overlays)), day
+    is_library = isinstance(place, LibraryName)
+    name, day = find_in_library(place, day) if is_library else find_period(place, day)
+    load, files = load_library_period if is_library else load_period, as_tuple(overlays)
+    try:
+        return load(name, overlays=files), day
+    except RecordError as error:
+        if day is None:
+            raise
+        record = without_later_faults(error, polity_id_of(name), day)
+    return load(name, overlays=(record, *files)), day
 
 
 def situation_of(

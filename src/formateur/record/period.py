@@ -132,6 +132,8 @@ class Period:
         holders = {office: who for office, who in opening.state.holders.items() if who}
         update: dict[str, Any] = {"parties": parties, "holders": holders | self.header.holders}
         update |= {"people": opening.named_people, "sources": opening.cited}
+        if self.constitution.base.constitution == self.polity.id and self.read_outline:
+            update["constitution"] = self.polity.id
         return self.header.model_copy(update=update | {"election": opening.state.election_day})
 
     @property
@@ -169,14 +171,15 @@ class Period:
         return self.begins in days
 
     @property
-    def last_reported(self) -> date:
-        """The day by which all its events, and the amendments of its days, were public.
+    def late_reports(self) -> set[tuple[date, date]]:
+        """The day of each event or amendment that became public later, and that later day.
 
         :meta private:
         """
-        days = [entry.fully_known for entry in (*self.opening_entries, *self.entries)]
-        days += [rule.known or rule.from_ for rule in self.rules.amendments_on(self.ends, date.max)]
-        return max(days, default=date.min)
+        days = [(rule.from_, rule.known) for rule in self.rules.amendments_on(self.ends, date.max)]
+        for entry in (*self.opening_entries, *self.entries):
+            days += [(entry.day, entry.known), (entry.day, entry.fully_known)]
+        return {(day, known) for day, known in days if known and known > day}
 
     @property
     def begins(self) -> date:
@@ -298,14 +301,8 @@ class Formation(Period):
 
     Attributes
     ----------
-    file
-        The parsed file: parties, seats and office holders on the first day, and the events.
-    constitution
-        The rules, with their amendments.
     entries
         All events in order, including those from the polity's history and from overlays.
-    sources, people, patrons
-        Those that its first day and its events refer to, by id.
     documents
         The files as read, with line numbers, by `Entry.origin`.
     overlays

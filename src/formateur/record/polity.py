@@ -42,7 +42,7 @@ class Polity:
     sources
         The sources that the history cites.
     ranges
-        The consecutive ranges of days into which its log is cut.
+        The consecutive, named ranges of its days.
     read_period
         Builds the period of a range, with the events of its file and of any overlays. It is
         called when the range is first asked for.

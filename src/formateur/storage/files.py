@@ -8,6 +8,7 @@ import os
 import warnings
 from collections.abc import Iterable
 from dataclasses import replace
+from datetime import date
 from functools import lru_cache, partial
 from pathlib import Path
 
@@ -54,6 +55,7 @@ from formateur.storage.lookup import (
 from formateur.storage.old_files import own_files, read_own_record, upgrade
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_folder import read_polity
+from formateur.voting.scalars import parse_date
 
 Overlays = Iterable[str | Path | Document]
 
@@ -166,6 +168,33 @@ def load_tolerantly(polity_id: str) -> tuple[Polity, str | None]:
             f"an event of yours on {polity.name} is set aside: formateur check {polity.id}",
         )
     return polity, None
+
+
+def without_later_faults(error: RecordError, polity_id: str, day: date) -> Document:
+    """Return the user's record of a polity without its malformed events, for an earlier ``day``.
+
+    Raises
+    ------
+    RecordError
+        The ``error`` itself, unless all its problems are in events that are dated after that day.
+    """
+    path = user_record(polity_id)
+    if any(Path(problem.file) != path for problem in error.problems):
+        raise error
+    document = read_yaml(path)
+    try:
+        events = [*document.data["events"]]
+        for problem in error.problems:
+            index = int(problem.where.removeprefix("events[").partition("]")[0])
+            written = parse_date(events[index]["date"])
+            if written <= day:
+                raise error
+            # In its place, so that the other events keep their lines.
+            events[index] = {"date": written, "statement": "?", "unchecked": True, "keep": False}
+    except LookupError, TypeError, ValueError:
+        raise error from None
+    warnings.warn(f"a later event is left out: {error}", BrokenFileWarning, stacklevel=2)
+    return replace(document, data={**document.data, "events": events})
 
 
 def _path_of(file: str | Path | Document) -> Path:

@@ -1,4 +1,4 @@
-"""Cutting a polity's log into consecutive ranges of days."""
+"""The named ranges into which a polity's days are divided."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -55,7 +55,7 @@ def cut_into_ranges(
     reserved_ids: Iterable[str] = (),
     reforms: Iterable[date] = (),
 ) -> tuple[DayRange, ...]:
-    """Cut a polity's log into consecutive ranges of days.
+    """Divide a polity's days into consecutive ranges.
 
     Besides the ``followed`` ranges, one begins with the first election or government, at every
     election outside them, on the day after each ends or after ``leaders_only_until``, and where the

@@ -43,6 +43,7 @@ from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Entry, Rank, Subject, is_earlier, names_in, sort_entries
 from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Fate, Gravity
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.model.schema import (
     Party,
     Person,
@@ -92,12 +93,13 @@ PARTIES = (ReferenceKind.PARTY, ReferenceKind.ACTOR, ReferenceKind.SEATED)
 
 def replay_before(period: Period, known: date = date.max) -> Snapshot:
     """Return the state in which a ``period`` begins, from what was public by ``known``."""
-    polity = period.polity
-    if period.begins <= polity.begins:
-        return {"last_known": date.min}
-    previous = polity.period_on(period.begins - timedelta(days=1))
-    builder = StateBuilder(previous, known).apply_until(period.begins - timedelta(days=1))
-    builder.last_known = max(builder.last_known, previous.last_reported)
+    polity, eve = period.polity, period.begins - ONE_DAY
+    if eve < polity.begins:
+        return {"disclosures": ()}
+    previous = polity.period_on(eve)
+    builder = StateBuilder(previous, known).apply_until(eve)
+    days = {*builder.disclosures, *(public for _, public in previous.late_reports)}
+    builder.disclosures = tuple(sorted(day for day in days if day > eve))
     end_before(period, builder)
     return {key: value for key, value in vars(builder).items() if key not in POSITION | AT_HAND}
 
@@ -123,14 +125,14 @@ class StateBuilder:
         self.constitution = period.rules  # resized when an election changes the chamber
         self.opened = period.begins
         self.day = min([period.begins, *(entry.day for entry in period.opening_entries)])
-        self.last_known = date.min  # by when all before the period was public
+        self.disclosures: tuple[date, ...] = ()  # when secrets from before the period come out
         self.people: Mapping[str, Person] = {}  # the record's `named_people`, and the users'
         self.sources: Mapping[str, Source] = {}  # the record's `cited`, and the users'
         self._compositions: Mapping[str, Composition] = {}
         self._composed_from: tuple[object, ...] = ()
         self._begin_record()
         before = period.state_before
-        if known < before["last_known"]:
+        if known < max((period.begins - ONE_DAY, *before["disclosures"])):  # it knows too much
             before = replay_before(period, known)
         vars(self).update({key: _copied(value) for key, value in before.items()})
         begin_period(self)
@@ -145,6 +147,7 @@ class StateBuilder:
         self.parties: dict[str, Party] = {}
         self.seats: dict[str, dict[str, int]] = {}
         self.vacant = split_of(0)
+        self.sizes: dict[str, int] = {}  # of the chambers on the eve, if the rules stay the same
         self.blocs: dict[str, Bloc] = {}
         self.claims: dict[str, SeatClaim] = {}
         self.commitments: dict[str, ActiveCommitment] = {}

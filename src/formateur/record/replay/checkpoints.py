@@ -22,10 +22,8 @@ class Checkpoints:
     def __init__(self, period: Period) -> None:
         self.period = period
         self.days = sorted({entry.day for entry in period.entries})
-        reported = [(rule.from_, rule.known) for rule in period.constitution.base.amendments]
-        for entry in (*period.opening_entries, *period.entries):
-            reported += [(entry.day, entry.known), (entry.day, entry.fully_known)]
-        self.late = {(day, known) for day, known in reported if known and known > day}
+        self.late = period.late_reports
+        self.late |= {(date.min, day) for day in period.state_before["disclosures"]}
         self._kept: dict[tuple[int, Unseen], StateBuilder] = {}  # by their number of ``days``
         self._latest: dict[tuple[int, Unseen], StateBuilder] = {}
         self._situations: dict[tuple[date, date], Situation] = {}
@@ -42,7 +40,7 @@ class Checkpoints:
 
     def _after_events(self, day: date, known: date) -> StateBuilder:
         """Return a builder of its own that has applied the events up to ``day``."""
-        if known < max(day, self.period.state_before["last_known"]):
+        if known < day:
             return StateBuilder(self.period, known)  # more is unseen than the ``late`` events
         wanted = bisect_right(self.days, day)
         passed, builder = self._nearest(wanted, known)

@@ -111,7 +111,7 @@ def _define_names(builder: StateBuilder) -> None:
     cited = builder.cited | {key: item for key, item in polity.sources.items() if key in named}
     for entry in builder.standing_entries():  # another file may give their ids to other sources
         for key in period.header.sources.keys() & entry.event.all_sources:
-            if entry.formation and cited.get(key) != period.header.sources[key]:
+            if entry.formation and cited.get(key) not in (None, period.header.sources[key]):
                 cited.setdefault(f"{entry.formation}/{key}", cited[key])
     builder.cited = cited | period.header.sources
     builder.sources = {**builder.cited, **period.own_sources}
@@ -127,31 +127,37 @@ def _define_names(builder: StateBuilder) -> None:
 def _fit_constitution(builder: StateBuilder) -> None:
     """Take the outline if the full rules cannot seat the parties; size the chambers by the seats.
 
-    A formation's own constitution keeps its sizes, against which its seats are checked.
+    A formation's own constitution keeps its sizes, against which its first seats are checked.
     """
     period, constitution = builder.period, builder.period.rules
     if any(entry.fully_known > builder.known for entry in period.opening_entries):
         builder.constitution = period.constitution  # the chamber's size does not await the count
         return
-    if period.read_outline:
-        procedure = constitution.on(period.begins)
-        for key, party in builder.parties.items():
-            if describe_ungrouped_seats(procedure, party, builder.seats[key]):
-                constitution = period.read_outline()
-                break
-    is_outline = constitution.base.constitution == period.polity.id and bool(
-        period.polity.file.code
-    )
+    if period.read_outline and not _fit_groups(builder):
+        constitution = period.read_outline()
+    polity = period.polity
+    is_outline = constitution.base.constitution == polity.id and not polity.is_single_file
+    is_new = period.starts_afresh or period.opens_with_election
+    if period.is_day_by_day and is_new and not is_outline:
+        return
     if is_outline and not period.is_day_by_day:  # it has no groups
         for key, party in builder.parties.items():
             if party.group:
                 builder.parties[key] = party.model_copy(update={"group": None})
-    if is_outline or not (period.is_day_by_day and period.starts_afresh):
-        procedure = constitution.on(period.begins)
-        seats = [*builder.seats.values(), builder.vacant, builder.seats_not_called()]
-        sizes = chamber_sizes(procedure, seats) | {UPPER: sum(item.get(UPPER, 0) for item in seats)}
-        constitution = constitution.resized(sizes, period.begins)
-    builder.constitution = constitution
+    seats = [*builder.seats.values(), builder.vacant, builder.seats_not_called()]
+    counted = chamber_sizes(constitution.on(period.begins), seats)
+    counted[UPPER] = sum(split.get(UPPER, 0) for split in seats)
+    sizes = builder.sizes | {name: size for name, size in counted.items() if size}
+    builder.constitution = constitution.resized(sizes, period.begins)
+
+
+def _fit_groups(builder: StateBuilder) -> bool:
+    """True if each party's seats are in one of the groups that the range's rules may have."""
+    procedure = builder.period.rules.on(builder.period.begins)
+    for key, party in builder.parties.items():
+        if describe_ungrouped_seats(procedure, party, builder.seats[key]):
+            return False
+    return True
 
 
 def _observe_offices(builder: StateBuilder, header: PeriodFile, *, is_elected: bool) -> None:

@@ -18,7 +18,8 @@ what a file says of a party, and of  a new leader; a custom being broken
 customs and of a bloc's size
 blocs, at an election or formation   that they have split, unless a pledge still names them
 parties without seats, and people    that they have left politics, unless something names them
-seats and cabinet, in leaders' years the next election
+seats, cabinet and pledges, where    the next election
+only leaders are recorded
 ===================================  ===========================================================
 """
 
@@ -42,8 +43,11 @@ def end_before(following: Period, builder: StateBuilder) -> None:
     builder.advance(following.begins)
     if following.starts_afresh or builder.gap.last_step is None:
         builder.gap = NO_GAP
+    procedure = builder.procedure_on(builder.day)
+    builder.sizes = {name: procedure.members(name) for name in procedure.chambers}
     if not following.starts_afresh:
         return
+    builder.sizes = {}
     if builder.period.is_day_by_day and not following.is_day_by_day:
         end_followed_pledges(builder)
     if Subject.HEAD_OF_STATE not in builder.basis:  # only a header has named them
