@@ -116,3 +116,8 @@ def test_the_record_has_no_pledge_of_an_earlier_parliament_on_its_latest_days() 
         elected = latest.state.election_day or date.min
         old = [key for key, item in latest.commitments.items() if item.latest.day < elected]
         assert old == [], place
+
+
+def test_a_formations_timeline_tells_a_pledge_that_repeats_one_from_before_it() -> None:
+    text = " ".join(printed("timeline israel-2020").split())
+    assert "Blue and White, the Joint List and Labor would not back Benjamin Netanyahu" in text

@@ -215,6 +215,7 @@ class StateBuilder:
         """Return the events on which the state rests, or which still hold, oldest first."""
         entries = [*self.basis.values(), *self.schedule.values(), *self.leaders.values()]
         entries += filter(None, [self.election_count, self.setback and self.setback.entry])
+        entries += [*self.barred.values(), *self.suspended.values(), *self.contests]
         entries += filter(None, [bloc.entry for bloc in self.blocs.values()])
         for active in self.commitments.values():
             entries += [active.entry, active.latest]

@@ -46,6 +46,8 @@ def end_before(following: Period, builder: StateBuilder) -> None:
     procedure = builder.procedure_on(builder.day)
     builder.sizes = {name: procedure.members(name) for name in procedure.chambers}
     if not following.starts_afresh:
+        if following.opens_with_election:  # the sources of the last formation stay with its file
+            _forget_sources(builder)
         return
     builder.sizes = {}
     if builder.period.is_day_by_day and not following.is_day_by_day:
@@ -123,5 +125,10 @@ def _forget_parties(builder: StateBuilder) -> None:
 def _forget_people_and_sources(builder: StateBuilder) -> None:
     named = builder.standing_names()
     builder.named_people = {key: who for key, who in builder.named_people.items() if key in named}
-    cited = builder.cited.items()
+    _forget_sources(builder)
+
+
+def _forget_sources(builder: StateBuilder) -> None:
+    named, cited = builder.standing_names(), builder.cited.items()
+    named.update(name for custom in builder.customs for name in custom.sources)
     builder.cited = {key: source for key, source in cited if key.rpartition("/")[2] in named}

@@ -287,7 +287,9 @@ class EventLineWriter(EventReader):
             return False
         if isinstance(entry.what, events.Lift):
             return not self._has_lapsed(commitment)
-        earlier = self.before.commitments.values() if self.before else ()
+        earlier = [*self.before.commitments.values()] if self.before else []
+        if formation := self.situation.formation:  # its timeline does not show what came before
+            earlier = [active for active in earlier if active.latest.day >= formation.begins]
         return not any(_repeats(commitment, active.commitment, entry.day) for active in earlier)
 
     def _has_lapsed(self, commitment: Commitment) -> bool:
