@@ -317,14 +317,26 @@ def test_an_impossible_event_leaves_every_day_answerable(
         assert iraq.on(day).seats == library.on(day).seats
 
 
-@pytest.mark.parametrize("fault", ["comits: {id: x}", "seats: 5", "commits: {id: x, by: [kdp]}"])
-def test_a_malformed_event_leaves_the_days_before_it_answerable(
+@pytest.mark.parametrize(
+    "fault",
+    [
+        "date: 2023-01-10, comits: {id: x}",
+        "date: 2023-01-10, seats: 5",
+        "date: 2023-01-10, commits: {id: x, by: [kdp]}",
+        "date: 2023-31-31, statement: A note",
+        "date: 2023-01-10, statement: [A note",
+    ],
+)
+def test_a_malformed_event_leaves_the_librarys_days_answerable(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, fault: str
 ) -> None:
+    last_day = fm.load("Iraq").ends
+    library = {day: str(fm.brief("Iraq", date=day)) for day in ("2022-02-06", last_day)}
     monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
-    write_own_record(tmp_path, f"date: 2023-01-10, unchecked: true, {fault}")
-    with pytest.warns(BrokenFileWarning, match=r"iraq\.yaml:6:"):
-        assert "with events of your own" in fm.brief("Iraq", date="2022-02-06").title
-    for day in ("2023-01-10", None):  # these answers might depend on it
+    write_own_record(tmp_path, f"unchecked: true, {fault}")
+    for day, answer in library.items():
+        with pytest.warns(BrokenFileWarning, match=r"on Iraq are left out: .*iraq\.yaml:6:"):
+            assert str(fm.brief("Iraq", date=day)) == answer
+    for day in (last_day + timedelta(days=1), None):  # only the user's events could tell
         with pytest.raises(fm.RecordError, match=r"iraq\.yaml:6:"):
             fm.brief("Iraq", date=day)

@@ -151,8 +151,7 @@ def locate(
     place: str, date: DateArgument = None, overlays: OverlayPaths = None
 ) -> tuple[Period, dt.date | None]:
     """Load the period that a place names, and return it with the day named, if any."""
-    from formateur.record.catalog.library import polity_id_of
-    from formateur.storage.files import load_library_period, load_period, without_later_faults
+    from formateur.storage.files import load_despite, load_library_period, load_period
     from formateur.storage.lookup import find_in_library, find_period
 
     place, day = place_and_day(place, date)
@@ -164,8 +163,7 @@ def locate(
     except RecordError as error:
         if day is None:
             raise
-        record = without_later_faults(error, polity_id_of(name), day)
-    return load(name, overlays=(record, *files)), day
+        return load_despite(error, name, day, files), day
 
 
 def situation_of(

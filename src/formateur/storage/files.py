@@ -38,11 +38,7 @@ from formateur.record.model.schema import PeriodFile
 from formateur.record.model.yaml_document import Document
 from formateur.record.period import Formation, Period
 from formateur.record.polity import Polity
-from formateur.storage.documents import (
-    build_formation,
-    validate_file,
-    validate_schema,
-)
+from formateur.storage.documents import build_formation, validate_file, validate_schema
 from formateur.storage.formats.yaml_reader import MAX_BYTES, read_yaml
 from formateur.storage.lookup import (
     YAML_SUFFIXES,
@@ -55,7 +51,6 @@ from formateur.storage.lookup import (
 from formateur.storage.old_files import own_files, read_own_record, upgrade
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_folder import read_polity
-from formateur.voting.scalars import parse_date
 
 Overlays = Iterable[str | Path | Document]
 
@@ -161,7 +156,7 @@ def load_tolerantly(polity_id: str) -> tuple[Polity, str | None]:
     try:
         polity = _with_own_record(polity, ())
     except RecordError as error:
-        return polity, f"your events on {polity.name} are left out: {error.problems[0]}"
+        return polity, _describe_left_out(polity, error)
     if any(event.problems for event in polity.merged):
         return (
             polity,
@@ -170,31 +165,26 @@ def load_tolerantly(polity_id: str) -> tuple[Polity, str | None]:
     return polity, None
 
 
-def without_later_faults(error: RecordError, polity_id: str, day: date) -> Document:
-    """Return the user's record of a polity without its malformed events, for an earlier ``day``.
+def load_despite(error: RecordError, period_id: str, day: date, overlays: Overlays) -> Period:
+    """Load a period without the user's broken record, and warn, for a ``day`` of the library.
 
     Raises
     ------
     RecordError
-        The ``error`` itself, unless all its problems are in events that are dated after that day.
+        The ``error`` itself, if it is in another file, or if the library ends before that day.
     """
-    path = user_record(polity_id)
-    if any(Path(problem.file) != path for problem in error.problems):
+    polity_id = polity_id_of(period_id)
+    if any(Path(problem.file) != user_record(polity_id) for problem in error.problems):
         raise error
-    document = read_yaml(path)
-    try:
-        events = [*document.data["events"]]
-        for problem in error.problems:
-            index = int(problem.where.removeprefix("events[").partition("]")[0])
-            written = parse_date(events[index]["date"])
-            if written <= day:
-                raise error
-            # In its place, so that the other events keep their lines.
-            events[index] = {"date": written, "statement": "?", "unchecked": True, "keep": False}
-    except LookupError, TypeError, ValueError:
-        raise error from None
-    warnings.warn(f"a later event is left out: {error}", BrokenFileWarning, stacklevel=2)
-    return replace(document, data={**document.data, "events": events})
+    polity = library_polity(polity_id)
+    if day > polity.ends:
+        raise error
+    warnings.warn(_describe_left_out(polity, error), BrokenFileWarning, stacklevel=2)
+    return _period_by_id(_with_overlays(polity, overlays), period_id)
+
+
+def _describe_left_out(polity: Polity, error: RecordError) -> str:
+    return f"your events on {polity.name} are left out: {error.problems[0]}"
 
 
 def _path_of(file: str | Path | Document) -> Path:
