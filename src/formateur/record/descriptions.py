@@ -97,10 +97,10 @@ def describe_conditions(
 
 def describe_commitment(terms: Commitment, situation: Situation) -> str:
     """Return a commitment as a noun phrase: *Siyada's boycott of the election of a president*."""
-    return (
-        f"{possessive(describe_authors(terms, situation))} "
-        f"{fill_template(terms.obstacle_template, terms, situation)}"
-    )
+    phrase = fill_template(terms.obstacle_template, terms, situation)
+    if terms.by == (POLITY,):
+        return f"the {phrase}"
+    return f"{possessive(describe_authors(terms, situation))} {phrase}"
 
 
 def describe_authors(terms: Commitment, situation: Situation) -> str:

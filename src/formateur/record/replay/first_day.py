@@ -6,6 +6,7 @@ The state itself goes on from the day before. ``unwatched.py`` says what of it e
 from dataclasses import replace
 
 from formateur.constitution import engine
+from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import Dissolution, HeadOfGovernment
 from formateur.record.model.event import Entry, Subject, names_in
 from formateur.record.model.schema import (
@@ -162,32 +163,40 @@ def _fit_groups(builder: StateBuilder) -> bool:
 
 def _observe_offices(builder: StateBuilder, header: PeriodFile, *, is_elected: bool) -> None:
     """Add who holds office by the ``header``, and the steps that follow if it ``is_elected``."""
-    state, context = builder.state, builder.context(builder.day)
-    office, head = context.procedure.leading_office, state.heads[-1].who
-    holders = dict(state.holders)
-    if office and head and builder.period.starts_afresh and builder.situation().government.head:
-        holders = {office: head} | holders
-    if context.procedure.head_of_state_office and builder.head_of_state:
-        holders.setdefault(context.procedure.head_of_state_office, builder.head_of_state)
-    state = replace(state, holders=holders | header.holders)
-    state = replace(state, election_day=state.election_day or header.election)
-    government = header.government or InOffice.model_construct()
-    who = header.holders.get(office or "") or government.head
+    context = builder.context(builder.day)
+    holders = _with_heads(builder, context.procedure) | header.holders
+    election_day = builder.state.election_day or header.election
+    state = replace(builder.state, holders=holders, election_day=election_day)
+    government, head = header.government or InOffice.model_construct(), state.heads[-1].who
+    who = header.holders.get(context.procedure.leading_office or "") or government.head
+    is_waiting = government.outgoing and not is_elected
     if header.government or who not in (None, head):
         # An interim head who came during a wait that goes on has not been appointed to end it.
-        is_acting = government.outgoing and not is_elected and government.status in INTERIM_STATUSES
+        is_acting = is_waiting and government.status in INTERIM_STATUSES
         state = replace(state, heads=(HeadOfGovernment(who or head, government.since, is_acting),))
     if header.government:
         builder.cabinet = _cabinet_of(government)
     if header.head_of_state and not builder.head_of_state:
         builder.head_of_state = header.head_of_state.who
-    builder.state = engine.apply_election(state, context) if is_elected else state
+    if is_elected:
+        state = engine.apply_election(state, context)
     if dissolved := header.dissolved:
-        if government.outgoing and not is_elected:
-            start = government.outgoing_since
-            builder.state = replace(state, government_since=None, formation_start=start)
+        if is_waiting:
+            state = replace(state, government_since=None, formation_start=government.outgoing_since)
         dissolution = Dissolution("", dissolved.since, dissolved.election)
-        builder.state = replace(builder.state.without_steps(), dissolution=dissolution)
+        state = replace(state.without_steps(), dissolution=dissolution)
+    builder.state = state
+
+
+def _with_heads(builder: StateBuilder, procedure: Procedure) -> dict[str, str | None]:
+    """Return the holders of offices, with the two heads under the titles of a ``procedure``."""
+    holders = dict(builder.state.holders)
+    office, head = procedure.leading_office, builder.state.heads[-1].who
+    if office and head and builder.period.starts_afresh and builder.situation().government.head:
+        holders = {office: head} | holders
+    if procedure.head_of_state_office and builder.head_of_state:
+        holders.setdefault(procedure.head_of_state_office, builder.head_of_state)
+    return holders
 
 
 def _cabinet_of(government: InOffice) -> Cabinet:
