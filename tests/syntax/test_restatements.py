@@ -5,10 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 import formateur as fm
-from formateur.record.descriptions import (
-    describe_authors,
-    describe_terms,
-)
+from formateur.record.descriptions import describe_authors, describe_terms
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.storage.files import load_period

@@ -11,19 +11,10 @@ from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyses_by_leader, analyze
 from formateur.analysis.results import Analysis
-from formateur.analysis.stability import (
-    Stability,
-    governing_parties,
-    organized_parties,
-)
-from formateur.analysis.vote_arithmetic import (
-    analysis_for,
-    turns_on_quorum,
-)
+from formateur.analysis.stability import Stability, governing_parties, organized_parties
+from formateur.analysis.vote_arithmetic import analysis_for, turns_on_quorum
 from formateur.analysis.whip import VoteShift, find_shift
-from formateur.record.events import (
-    Election,
-)
+from formateur.record.events import Election
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Abstains, Backs, Votes
 from formateur.record.model.event import EventBody

@@ -19,11 +19,7 @@ from formateur.cli.options import (
     prompt,
     resolve_ambiguity,
 )
-from formateur.questions.arguments import (
-    parse_date_option,
-    place_and_day,
-    today,
-)
+from formateur.questions.arguments import parse_date_option, place_and_day, today
 
 if TYPE_CHECKING:
     from formateur.editing.add import Proposal

@@ -17,12 +17,7 @@ from formateur.cli.options import (
     print_text,
 )
 from formateur.cli.review import print_merge_of, records_to_review, review
-from formateur.questions.arguments import (
-    formation_ids,
-    is_place,
-    reject_options,
-    today,
-)
+from formateur.questions.arguments import formation_ids, is_place, reject_options, today
 
 
 def check(

@@ -14,9 +14,7 @@ from formateur.cli.options import (
     print_report,
     progress_line,
 )
-from formateur.questions.arguments import (
-    reject_options,
-)
+from formateur.questions.arguments import reject_options
 
 
 def timeline(

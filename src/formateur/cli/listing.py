@@ -6,9 +6,7 @@ import typer
 
 import formateur as fm
 from formateur.cli.options import Places, TableFormat, print_report, progress_line
-from formateur.questions.arguments import (
-    split_places,
-)
+from formateur.questions.arguments import split_places
 
 # A paragraph that begins with a backspace is not wrapped.
 EXAMPLES = """\b

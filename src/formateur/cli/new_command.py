@@ -4,18 +4,8 @@ from typing import Annotated
 
 import typer
 
-from formateur.cli.options import (
-    complete_place,
-    load_period,
-    print_data,
-    print_text,
-)
-from formateur.questions.arguments import (
-    parse_date_option,
-    reject_options,
-    split_date,
-    today,
-)
+from formateur.cli.options import complete_place, load_period, print_data, print_text
+from formateur.questions.arguments import parse_date_option, reject_options, split_date, today
 
 
 def new(

@@ -54,11 +54,7 @@ from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import unique_name, validate_event
 from formateur.storage.overlays.identities import renamed_situation
 from formateur.syntax.oaths import complete_government, complete_tenure
-from formateur.syntax.parser import (
-    ParsedSentence,
-    build_event,
-    parse_free_text,
-)
+from formateur.syntax.parser import ParsedSentence, build_event, parse_free_text
 from formateur.voting.scalars import FrozenModel, Source, parse_date
 
 

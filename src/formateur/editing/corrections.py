@@ -20,13 +20,7 @@ from formateur.errors import FormateurError
 from formateur.formatting import format_date, join_list
 from formateur.record.derived.bargaining import RoundStatus, rounds_of_talks
 from formateur.record.descriptions import describe_event
-from formateur.record.events import (
-    Agreement,
-    Election,
-    GovernmentChange,
-    OfficeChange,
-    SeatMove,
-)
+from formateur.record.events import Agreement, Election, GovernmentChange, OfficeChange, SeatMove
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import Event, day_of_reference, entries_of
 from formateur.record.situation import Situation

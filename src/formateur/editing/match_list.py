@@ -3,13 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from formateur.editing.party_matching import (
-    LEFT_OUT,
-    NEW_MARK,
-    NO_PARTY,
-    PartyMatch,
-    PartyMatcher,
-)
+from formateur.editing.party_matching import LEFT_OUT, NEW_MARK, NO_PARTY, PartyMatch, PartyMatcher
 from formateur.errors import FormateurError, suggest
 from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias
 

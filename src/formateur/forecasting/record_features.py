@@ -27,11 +27,7 @@ from formateur.analysis.goals.candidates import is_still_eligible, mandate_holde
 from formateur.forecasting.features import Feature, pariahs
 from formateur.forecasting.opportunity import Bools, Opportunity
 from formateur.forecasting.precedents import HALF
-from formateur.record.derived.bargaining import (
-    furthest_rounds,
-    recent_leavers,
-    running_round,
-)
+from formateur.record.derived.bargaining import furthest_rounds, recent_leavers, running_round
 from formateur.record.model import commitment_terms as terms
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Firmness
 from formateur.record.situation import Situation

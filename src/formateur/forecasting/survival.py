@@ -11,12 +11,7 @@ import numpy as np
 
 from formateur.forecasting.features import needs_investiture
 from formateur.forecasting.opportunity import Opportunity
-from formateur.forecasting.precedents import (
-    HALF,
-    USUAL_HABITS,
-    USUAL_TERM_YEARS,
-    years_between,
-)
+from formateur.forecasting.precedents import HALF, USUAL_HABITS, USUAL_TERM_YEARS, years_between
 from formateur.record.situation import Situation
 
 QUARTER = 0.25  # years

@@ -38,9 +38,7 @@ from formateur.spelling import normalize_name
 from formateur.storage.files import load_or_library
 from formateur.storage.lookup import find_in_library
 from formateur.web.addresses import day_page, page_address, place_of, published_days, year_address
-from formateur.web.search import (
-    matching_entries,
-)
+from formateur.web.search import matching_entries
 
 MAX_LINES, MAX_ROWS = 10, 250
 

@@ -26,10 +26,7 @@ from formateur.errors import BrokenFileWarning, Problem, RecordError, SentenceEr
 from formateur.migrations.places import with_places_of
 from formateur.migrations.sentence_layout import replace_sentences
 from formateur.record.catalog.cache import digest, files_in
-from formateur.record.catalog.library import (
-    POLITY_FILE,
-    formation_files,
-)
+from formateur.record.catalog.library import POLITY_FILE, formation_files
 from formateur.record.model.event import Entry, Event, Rank
 from formateur.record.model.schema import Person
 from formateur.record.model.yaml_document import Document

@@ -8,10 +8,7 @@ from typing import Any, ClassVar, Self
 
 from formateur.constitution.constitution import Constitution
 from formateur.errors import FormateurError
-from formateur.record.model.event import (
-    PUBLISHED,
-    Entry,
-)
+from formateur.record.model.event import PUBLISHED, Entry
 from formateur.record.model.ranges import DayRange
 from formateur.record.model.schema import (
     LOWER,

@@ -10,16 +10,9 @@ from typing import Any, cast
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import format_date
 from formateur.record.catalog.library import is_library_polity
-from formateur.record.model.event import (
-    Entry,
-    LogPosition,
-    Rank,
-    sort_with_corrections,
-)
+from formateur.record.model.event import Entry, LogPosition, Rank, sort_with_corrections
 from formateur.record.model.merged_events import MergedEvent
-from formateur.record.model.polity_files import (
-    PolityFile,
-)
+from formateur.record.model.polity_files import PolityFile
 from formateur.record.model.ranges import DayRange
 from formateur.record.period import Formation, Period, parse_day_argument
 from formateur.record.replay.snapshots import Snapshot

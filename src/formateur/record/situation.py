@@ -14,16 +14,9 @@ from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.state import HeadOfGovernment, State, Track
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Custom
-from formateur.record.model.event import (
-    Entry,
-    Subject,
-)
+from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import Gravity
-from formateur.record.model.schema import (
-    Membership,
-    Party,
-    Person,
-)
+from formateur.record.model.schema import Membership, Party, Person
 from formateur.record.state.blocs import Bloc, SeatClaim, count_members
 from formateur.record.state.chambers import UPPER, build_composition, house_ids
 from formateur.record.state.gaps import NO_GAP, RecordGap

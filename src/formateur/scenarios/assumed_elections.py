@@ -11,9 +11,7 @@ from formateur.formatting import count, make_id
 from formateur.polling.electoral_law import chamber_size, electoral_system_of, known_parties
 from formateur.polling.seat_allocation import seats_from_poll
 from formateur.polling.typed_poll import PartyFigures, parse_poll
-from formateur.record.descriptions import (
-    describe_event,
-)
+from formateur.record.descriptions import describe_event
 from formateur.record.model.polls import list_members
 from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER

@@ -6,19 +6,13 @@ from dataclasses import replace
 from pydantic import ValidationError
 
 from formateur.errors import SentenceError
-from formateur.record.descriptions import (
-    describe_skipped,
-    describe_staying,
-)
+from formateur.record.descriptions import describe_skipped, describe_staying
 from formateur.record.situation import Situation
 from formateur.scenarios.assumed_pledges import defied_commitments, make_way_for
 from formateur.scenarios.scenario import WHAT_IF, Scenario, add_broken, advance_to, apply_events
 from formateur.storage.checks.validation import record_problems
 from formateur.syntax.oaths import complete_government, complete_tenure
-from formateur.syntax.parser import (
-    ParsedSentence,
-    add_people,
-)
+from formateur.syntax.parser import ParsedSentence, add_people
 
 # The kinds of event by which parties go back on a commitment.
 COMMITMENT_BREAKERS = frozenset({"commits", "changes", "lifts", "cabinet"})

@@ -9,9 +9,7 @@ from formateur.record.model.schema import Membership
 from formateur.record.replay.contradictions import covers, is_breach
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import Data
-from formateur.syntax.parser import (
-    ParsedSentence,
-)
+from formateur.syntax.parser import ParsedSentence
 
 # The keys of a commitment that do not pass to its single parties.
 OF_WHOLE = {"id", "dissent", "claims"}

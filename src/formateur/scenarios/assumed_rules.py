@@ -7,9 +7,7 @@ from typing import Any
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.errors import UnknownNameError
-from formateur.record.descriptions import (
-    describe_event,
-)
+from formateur.record.descriptions import describe_event
 from formateur.record.events import Ruling
 from formateur.record.model.event import Entry
 from formateur.record.period import Period

@@ -34,10 +34,7 @@ from formateur.errors import FormateurError
 from formateur.formatting import join_list
 from formateur.formatting import sentence as format_sentence
 from formateur.polling.typed_poll import PartyFigures
-from formateur.record.descriptions import (
-    describe_authors,
-    describe_terms,
-)
+from formateur.record.descriptions import describe_authors, describe_terms
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.schema import Party
 from formateur.record.period import parse_day_argument
@@ -45,16 +42,11 @@ from formateur.record.situation import Situation
 from formateur.scenarios.assumed_elections import assume_figures
 from formateur.scenarios.assumed_events import assume_events
 from formateur.scenarios.assumed_rules import assume_removed
-from formateur.scenarios.assumed_sentences import (
-    assume_restatement,
-    assume_text,
-)
+from formateur.scenarios.assumed_sentences import assume_restatement, assume_text
 from formateur.scenarios.scenario import Scenario, advance_to, apply_events
 from formateur.storage.event_data import checked_event_data, unique_name
 from formateur.syntax.grammar import Data
-from formateur.syntax.parser import (
-    ParsedSentence,
-)
+from formateur.syntax.parser import ParsedSentence
 from formateur.syntax.rule_patterns import describe_revocable_rules
 
 Interpreter = Callable[[Situation], ParsedSentence]  # gives a typed event its meaning on a day

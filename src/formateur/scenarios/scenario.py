@@ -10,9 +10,7 @@ from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.storage.event_data import add_event_defaults
 from formateur.syntax.grammar import Data
-from formateur.syntax.parser import (
-    build_event,
-)
+from formateur.syntax.parser import build_event
 from formateur.voting.scalars import Source
 
 WHAT_IF = "what-if"

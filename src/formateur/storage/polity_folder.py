@@ -36,11 +36,7 @@ from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.record.replay.builder import replay_before
 from formateur.record.replay.snapshots import dump_snapshot
-from formateur.storage.documents import (
-    assemble_period,
-    validate_file,
-    validate_schema,
-)
+from formateur.storage.documents import assemble_period, validate_file, validate_schema
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.old_files import upgrade
 from formateur.voting.scalars import Day, FileId, FrozenModel, parse_date

@@ -6,11 +6,7 @@ from collections.abc import Iterator
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import ModelError
 from formateur.record.situation import Situation
-from formateur.syntax.commitment_patterns import (
-    TERMS,
-    infer_office,
-    interpret_commitment,
-)
+from formateur.syntax.commitment_patterns import TERMS, infer_office, interpret_commitment
 from formateur.syntax.grammar import (
     Data,
     Interpretations,

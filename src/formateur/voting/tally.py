@@ -11,11 +11,7 @@ from typing import Any
 from pydantic import GetJsonSchemaHandler, model_validator
 from pydantic_core import CoreSchema
 
-from formateur.voting.references import (
-    ChamberOrGroup,
-    Sources,
-    VotedFor,
-)
+from formateur.voting.references import ChamberOrGroup, Sources, VotedFor
 from formateur.voting.scalars import FrozenModel, Int, Text
 
 

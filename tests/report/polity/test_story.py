@@ -8,12 +8,7 @@ import pytest
 
 import formateur as fm
 from formateur.record.catalog.library import library_formations
-from formateur.report.polity.story import (
-    Story,
-    _end_of_wait,
-    _start_of_wait,
-    _threshold_on,
-)
+from formateur.report.polity.story import Story, _end_of_wait, _start_of_wait, _threshold_on
 from helpers.samples import sampled
 
 GLANCE = "The wait at a glance"

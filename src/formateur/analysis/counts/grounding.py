@@ -39,12 +39,7 @@ from formateur.analysis.counts.formulas import (
 )
 from formateur.analysis.counts.precedence import apply_precedence
 from formateur.analysis.goals.candidates import Candidate, party_of
-from formateur.analysis.goals.implied import (
-    CABINET,
-    OWN_CANDIDATE,
-    incoming_parties,
-    own_parties,
-)
+from formateur.analysis.goals.implied import CABINET, OWN_CANDIDATE, incoming_parties, own_parties
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.pending_votes import Vote
 from formateur.analysis.goals.question import Question

@@ -50,11 +50,7 @@ from formateur.analysis.goals.candidates import is_for_own_candidate, named_pers
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import Stability, second_chamber_stabilities
-from formateur.analysis.vote_arithmetic import (
-    defections_to_defeat,
-    is_open_race,
-    turns_on_quorum,
-)
+from formateur.analysis.vote_arithmetic import defections_to_defeat, is_open_race, turns_on_quorum
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.consequences import last_chance_after
 from formateur.record.derived.bargaining import is_only_fall_known

@@ -5,11 +5,7 @@ from dataclasses import replace
 from datetime import date
 from enum import StrEnum
 
-from formateur.analysis.findings.finding import (
-    Finding,
-    Parties,
-    events_behind,
-)
+from formateur.analysis.findings.finding import Finding, Parties, events_behind
 from formateur.constitution.steps import CERTIFICATIONS
 from formateur.record import events
 from formateur.record.derived.party_sizes import (

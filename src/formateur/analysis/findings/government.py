@@ -22,11 +22,7 @@ from formateur.analysis.findings.finding import (
     statements_of,
 )
 from formateur.analysis.findings.waiting import Caretaker, find_wait
-from formateur.analysis.stability import (
-    CabinetType,
-    Stability,
-    assess_stability,
-)
+from formateur.analysis.stability import CabinetType, Stability, assess_stability
 from formateur.constitution.decisions import DissolutionPower
 from formateur.constitution.steps import Motion
 from formateur.record.derived.bargaining import is_only_fall_known

@@ -11,10 +11,7 @@
 from collections.abc import Iterator
 
 from formateur.analysis.findings.election_lead import find_winning_alliance, is_election_fresh
-from formateur.analysis.findings.entitlements import (
-    find_largest_bloc,
-    find_rival_claims,
-)
+from formateur.analysis.findings.entitlements import find_largest_bloc, find_rival_claims
 from formateur.analysis.findings.finding import (
     RECENT_DAYS,
     Finding,

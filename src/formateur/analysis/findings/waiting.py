@@ -11,11 +11,7 @@ The result of the election is the news for a fortnight, and then the length of t
 from datetime import date
 
 from formateur.analysis.findings.election_lead import find_election_lead, is_election_fresh
-from formateur.analysis.findings.finding import (
-    RECENT_DAYS,
-    Finding,
-    events_behind,
-)
+from formateur.analysis.findings.finding import RECENT_DAYS, Finding, events_behind
 from formateur.analysis.goals.candidates import named_person
 from formateur.constitution.consequences import is_formality
 from formateur.record import events

@@ -14,18 +14,9 @@ from formateur.editing.party_matching import INDEPENDENTS, LEFT_OUT, PartyMatch,
 from formateur.editing.typed_events import MAX_LISTS, ElectionResult
 from formateur.errors import FormateurError
 from formateur.importers.results.result_blocks import find_blocks, has_parties
-from formateur.importers.results.result_columns import (
-    find_readings,
-    share_on_record,
-    text_columns,
-)
+from formateur.importers.results.result_columns import find_readings, share_on_record, text_columns
 from formateur.importers.results.result_headings import without_other_years
-from formateur.importers.results.result_table import (
-    NO_NAME,
-    ResultColumns,
-    ResultTable,
-    find_total,
-)
+from formateur.importers.results.result_table import NO_NAME, ResultColumns, ResultTable, find_total
 from formateur.importers.table_files import ALL_BLOCKS, choose_part, require_spelling
 from formateur.storage.formats.sheets import Sheet
 from formateur.storage.party_aliases import NEW_PARTY

@@ -20,10 +20,7 @@ from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import unity_of
 from formateur.record.situation import Situation
 from formateur.record.state.blocs import Bloc
-from formateur.voting.references import (
-    ActorId,
-    BlocId,
-)
+from formateur.voting.references import ActorId, BlocId
 from formateur.voting.scalars import Bool, Id, Text
 from formateur.voting.tally import Figure
 

@@ -18,12 +18,7 @@ from formateur.record.descriptions import (
     describe_names,
     describe_person,
 )
-from formateur.record.model.commitment_terms import (
-    Actors,
-    Candidacy,
-    Commitment,
-    FactOrPhrase,
-)
+from formateur.record.model.commitment_terms import Actors, Candidacy, Commitment, FactOrPhrase
 from formateur.record.model.commitments import Backs, Together
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.fates import CAMPAIGN, Fate
@@ -40,9 +35,7 @@ from formateur.record.replay.lapses import (
 from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment, Cabinet
 from formateur.record.state.tenure import Tenure
-from formateur.voting.references import (
-    PersonId,
-)
+from formateur.voting.references import PersonId
 from formateur.voting.scalars import Bool, Day, Text
 
 VERB_PHRASES = {

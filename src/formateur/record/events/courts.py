@@ -16,13 +16,7 @@ from formateur.record.descriptions import describe_office
 from formateur.record.model.event import Entry, EventBody, find_named, kind
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.situation import Situation
-from formateur.voting.references import (
-    OfficeId,
-    PersonId,
-    ReferenceKind,
-    SelfChecked,
-    StepId,
-)
+from formateur.voting.references import OfficeId, PersonId, ReferenceKind, SelfChecked, StepId
 from formateur.voting.scalars import Day, EventName, FileId, Id, Text
 
 if TYPE_CHECKING:

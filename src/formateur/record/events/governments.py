@@ -24,11 +24,7 @@ from formateur.record.model.portfolios import Portfolios
 from formateur.record.model.schema import INTERIM_STATUSES, CabinetStatus
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import parties_behind, signed_by, ties_of
-from formateur.record.replay.skipping import (
-    require_election,
-    skip_formation,
-    skip_to_government,
-)
+from formateur.record.replay.skipping import require_election, skip_formation, skip_to_government
 from formateur.record.situation import Situation
 from formateur.record.state.held_votes import HeldVote, tally_of
 from formateur.record.state.situation_parts import Cabinet, Setback

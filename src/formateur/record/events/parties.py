@@ -16,13 +16,7 @@ from formateur.record.replay.builder import StateBuilder
 from formateur.record.situation import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.record.state.situation_parts import Cabinet
-from formateur.voting.references import (
-    GroupId,
-    PartyId,
-    PersonId,
-    ReferenceKind,
-    SelfChecked,
-)
+from formateur.voting.references import GroupId, PartyId, PersonId, ReferenceKind, SelfChecked
 from formateur.voting.scalars import Bool, Id, Int, Text
 
 if TYPE_CHECKING:

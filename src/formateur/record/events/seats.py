@@ -14,12 +14,7 @@ from formateur.errors import ModelError
 from formateur.formatting import count, format_date
 from formateur.record.events.cabinet import CabinetChange, SideStated
 from formateur.record.model.event import Entry, EventBody, Subject, kind
-from formateur.record.model.schema import (
-    Seats,
-    number_or_map,
-    split_of,
-    total_of,
-)
+from formateur.record.model.schema import Seats, number_or_map, split_of, total_of
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.lapses import of_last_parliament
 from formateur.record.situation import Situation
@@ -32,11 +27,7 @@ from formateur.record.state.chambers import (
     seat_problems,
 )
 from formateur.record.state.situation_parts import Cabinet
-from formateur.voting.references import (
-    GroupId,
-    PartyId,
-    ReferenceKind,
-)
+from formateur.voting.references import GroupId, PartyId, ReferenceKind
 from formateur.voting.scalars import Bool, Day, Id, Int, SignedInt
 
 if TYPE_CHECKING:

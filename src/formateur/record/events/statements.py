@@ -36,10 +36,7 @@ from formateur.record.replay.lapses import ended_part, restated_by, superseded_b
 from formateur.record.situation import Situation
 from formateur.record.state.chambers import build_composition
 from formateur.record.state.situation_parts import ActiveCommitment
-from formateur.voting.references import (
-    PledgeId,
-    ReferenceKind,
-)
+from formateur.voting.references import PledgeId, ReferenceKind
 from formateur.voting.scalars import Bool, FrozenModel, Id, Text
 
 if TYPE_CHECKING:

@@ -12,12 +12,7 @@ from pydantic import BeforeValidator, Discriminator, Field, Tag, WithJsonSchema,
 
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import UnknownNameError
-from formateur.voting.references import (
-    ChamberOrGroup,
-    OfficeId,
-    ReferenceKind,
-    find_references,
-)
+from formateur.voting.references import ChamberOrGroup, OfficeId, ReferenceKind, find_references
 from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, Id, Int, Text
 from formateur.voting.tally import Action
 

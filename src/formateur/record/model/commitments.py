@@ -45,12 +45,7 @@ from formateur.record.model.commitment_terms import (
     Vote,
     WithholdsSupport,
 )
-from formateur.voting.references import (
-    PartyId,
-    PledgeId,
-    Sources,
-    StepId,
-)
+from formateur.voting.references import PartyId, PledgeId, Sources, StepId
 from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, Int, ShortOrLong, Text
 from formateur.voting.tally import SUPPORTIVE_ACTIONS, Action
 

@@ -32,13 +32,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.errors import nearest
 from formateur.formatting import join_list
 from formateur.record.model.fates import Fate
-from formateur.voting.references import (
-    Reference,
-    SomebodyId,
-    SourceId,
-    Sources,
-    find_references,
-)
+from formateur.voting.references import Reference, SomebodyId, SourceId, Sources, find_references
 from formateur.voting.scalars import (
     Bool,
     Day,

@@ -5,9 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from formateur.record.model.event import Entry
-from formateur.record.model.polity_files import (
-    PolityFile,
-)
+from formateur.record.model.polity_files import PolityFile
 
 ONE_DAY = timedelta(days=1)
 

@@ -32,23 +32,14 @@ from formateur.constitution import engine
 from formateur.constitution.ballots import regain_confidence
 from formateur.constitution.deadlines import StartedDeadline
 from formateur.constitution.procedure import Amendment, Procedure
-from formateur.constitution.state import (
-    UNRECORDED_CAUSE,
-    Context,
-    HeadOfGovernment,
-    State,
-)
+from formateur.constitution.state import UNRECORDED_CAUSE, Context, HeadOfGovernment, State
 from formateur.errors import ModelError, ProcedureError
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Entry, Rank, Subject, is_earlier, names_in, sort_entries
 from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Fate, Gravity
 from formateur.record.model.ranges import ONE_DAY
-from formateur.record.model.schema import (
-    Party,
-    Person,
-    split_of,
-)
+from formateur.record.model.schema import Party, Person, split_of
 from formateur.record.replay import lapses, overtaken
 from formateur.record.replay.annulments import annulment_dates
 from formateur.record.replay.deadline_watch import DeadlineWatch, is_met_late

@@ -3,13 +3,9 @@
 from dataclasses import replace
 from typing import NamedTuple
 
-from formateur.constitution.state import (
-    State,
-)
+from formateur.constitution.state import State
 from formateur.record.model.event import Entry, Subject
-from formateur.record.state.situation_parts import (
-    Cabinet,
-)
+from formateur.record.state.situation_parts import Cabinet
 from formateur.record.state.tenure import Tenure
 lazy from formateur.record.replay.builder import StateBuilder
 

@@ -18,9 +18,7 @@ from formateur.errors import Problem
 from formateur.record.model.event import Entry
 from formateur.record.model.yaml_document import Document
 from formateur.record.replay.builder import StateBuilder
-from formateur.voting.references import (
-    Reference,
-)
+from formateur.voting.references import Reference
 from formateur.voting.scalars import KeyPath
 lazy from formateur.record.period import Period
 

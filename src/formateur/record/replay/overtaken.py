@@ -3,21 +3,13 @@
 from datetime import date
 
 from formateur.constitution.decisions import DECISION_KINDS
-from formateur.constitution.state import (
-    State,
-)
+from formateur.constitution.state import State
 from formateur.record.model.event import Entry, Subject
-from formateur.record.model.schema import (
-    INTERIM_STATUSES,
-)
+from formateur.record.model.schema import INTERIM_STATUSES
 from formateur.record.replay import lapses
 from formateur.record.replay.handover import Before, is_fresh_start
 from formateur.record.replay.lapses import Coalition
-from formateur.record.state.situation_parts import (
-    ActiveCommitment,
-    Cabinet,
-    DisputeSpan,
-)
+from formateur.record.state.situation_parts import ActiveCommitment, Cabinet, DisputeSpan
 from formateur.record.state.tenure import Tenure
 lazy from formateur.record.replay.builder import StateBuilder
 

@@ -15,13 +15,7 @@ from formateur.formatting import join_list
 from formateur.record.model.event import Entry
 from formateur.record.model.schema import Membership, Party, Person
 from formateur.record.state.blocs import Bloc
-from formateur.spelling import (
-    is_arabic,
-    name_words,
-    plain_words,
-    short_names,
-    starts_with_name,
-)
+from formateur.spelling import is_arabic, name_words, plain_words, short_names, starts_with_name
 
 DORMANT_YEARS = 10  # after the election that cost a party its seats, until it counts as defunct
 MAX_INITIALS = 3  # letters up to which any name is an abbreviation: Vp

@@ -28,13 +28,7 @@ from formateur.report.answers.wait_background import background_sections, earlie
 from formateur.report.document.evidence import Role, in_role
 from formateur.report.document.messages import format_day, format_month, phrase, say
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import (
-    Chronology,
-    Lead,
-    Passage,
-    Section,
-    Sentence,
-)
+from formateur.report.document.sections import Chronology, Lead, Passage, Section, Sentence
 from formateur.report.events.items import Weight
 from formateur.report.events.selection import quorum_ruling
 from formateur.report.lead.lead_words import Words, word_finding
@@ -45,11 +39,7 @@ from formateur.report.timeline.latest import latest_section
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.count_evidence import days_evidence
 from formateur.report.wording.drafts import Draft, compose, draft
-from formateur.report.wording.fact_evidence import (
-    event_evidence,
-    head_evidence,
-    tenure_evidence,
-)
+from formateur.report.wording.fact_evidence import event_evidence, head_evidence, tenure_evidence
 from formateur.report.wording.naming import Names
 from formateur.report.wording.profiles import who_is_who
 from formateur.report.wording.what_to_check import with_doubts

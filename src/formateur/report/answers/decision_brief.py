@@ -37,14 +37,7 @@ from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.event import Subject
 from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
-from formateur.report.document.messages import (
-    as_heading,
-    join,
-    phrase,
-    say,
-    say_note,
-    statement,
-)
+from formateur.report.document.messages import as_heading, join, phrase, say, say_note, statement
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, Passage, Section, Sentence, Table
 from formateur.report.lead.lead_dates import missed_outcome

@@ -21,11 +21,7 @@ from formateur.report.answers.forecast_plan import (
     describe_weights,
     describe_withheld,
 )
-from formateur.report.document.messages import (
-    Name,
-    phrase,
-    say_note,
-)
+from formateur.report.document.messages import Name, phrase, say_note
 from formateur.report.document.sections import Sentence
 from formateur.report.lead.lead_dates import missed_outcome
 from formateur.report.wording.chances import (

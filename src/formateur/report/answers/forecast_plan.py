@@ -20,12 +20,7 @@ from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import format_day, join, phrase, say_note
 from formateur.report.document.sections import Row, Section, Sentence, Table
-from formateur.report.wording.chances import (
-    EDGE,
-    MOST_LIKELY,
-    format_chance,
-    name_chance,
-)
+from formateur.report.wording.chances import EDGE, MOST_LIKELY, format_chance, name_chance
 from formateur.report.wording.count_evidence import vote_evidence
 from formateur.report.wording.drafts import Draft, draft, draft_note
 from formateur.report.wording.naming import Names

@@ -15,9 +15,7 @@ from formateur.analysis.findings.waiting import find_chosen_leader, find_electio
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze
-from formateur.analysis.stability import (
-    assess_stability,
-)
+from formateur.analysis.stability import assess_stability
 from formateur.analysis.whip import VoteShift, find_shift
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
@@ -27,13 +25,7 @@ from formateur.record.derived.party_sizes import (
     largest_parties,
     outnumbering_independents,
 )
-from formateur.record.events import (
-    Agreement,
-    CabinetChange,
-    ConfidenceVote,
-    Notice,
-    Talks,
-)
+from formateur.record.events import Agreement, CabinetChange, ConfidenceVote, Notice, Talks
 from formateur.record.events.disputes import Dispute
 from formateur.record.model.event import EventBody
 from formateur.record.model.fates import Gravity
@@ -55,13 +47,7 @@ from formateur.report.answers.scenario_votes import (
     say_change,
     say_step,
 )
-from formateur.report.document.messages import (
-    Argument,
-    Name,
-    join,
-    phrase,
-    with_evidence,
-)
+from formateur.report.document.messages import Argument, Name, join, phrase, with_evidence
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
     Comparison,

@@ -26,22 +26,13 @@ from formateur.report.answers.decision_brief import decision_why
 from formateur.report.answers.wait_background import context_section, earlier_section
 from formateur.report.document.messages import join, phrase, say, say_note, sum_evidence
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import (
-    Lead,
-    Obstacles,
-    Passage,
-    Section,
-    Sentence,
-    Tag,
-)
+from formateur.report.document.sections import Lead, Obstacles, Passage, Section, Sentence, Tag
 from formateur.report.lead.why_lead import WhyLead
 from formateur.report.parts.combination_table import options_section, returns_section
 from formateur.report.parts.evidence_list import evidence_section
 from formateur.report.parts.next_steps import next_steps_section
 from formateur.report.timeline.latest import latest_section
-from formateur.report.wording.assemble import (
-    build_report,
-)
+from formateur.report.wording.assemble import build_report
 from formateur.report.wording.count_evidence import pledge_evidence, vote_inputs
 from formateur.report.wording.fact_evidence import decision_evidence, event_evidence
 from formateur.report.wording.naming import Names

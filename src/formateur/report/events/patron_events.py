@@ -9,9 +9,7 @@ from formateur.record.model.event import Entry
 from formateur.record.situation import Situation
 from formateur.report.document.messages import join, phrase
 from formateur.report.wording.drafts import Draft, draft
-from formateur.report.wording.fact_evidence import (
-    sourced_evidence,
-)
+from formateur.report.wording.fact_evidence import sourced_evidence
 from formateur.report.wording.naming import Names
 
 

@@ -30,24 +30,15 @@ from formateur.record import events
 from formateur.record.model.event import Aspect, Entry
 from formateur.record.situation import Situation
 from formateur.report.document.evidence import Role, in_role
-from formateur.report.events.cabinet_events import (
-    cabinet_news,
-)
+from formateur.report.events.cabinet_events import cabinet_news
 from formateur.report.events.crises import crisis_news
-from formateur.report.events.dispute_events import (
-    describe_deadlock,
-)
+from formateur.report.events.dispute_events import describe_deadlock
 from formateur.report.events.items import EventDay, News, Weight, day_before
 from formateur.report.events.office_events import court_name, office_news
 from formateur.report.events.party_events import party_news
-from formateur.report.events.vote_events import (
-    ballot_news,
-    candidate_news,
-)
+from formateur.report.events.vote_events import ballot_news, candidate_news
 from formateur.report.wording.drafts import Draft, draft
-from formateur.report.wording.fact_evidence import (
-    amendment_evidence,
-)
+from formateur.report.wording.fact_evidence import amendment_evidence
 from formateur.report.wording.naming import Names
 
 RULING_DAYS = 90

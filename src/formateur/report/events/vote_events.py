@@ -18,10 +18,7 @@ from formateur.report.document.messages import Argument, phrase
 from formateur.report.document.sections import Sentence, Tag
 from formateur.report.events.items import Development, EventDay, News, Weight, news_item
 from formateur.report.wording.drafts import Draft, compose
-from formateur.report.wording.fact_evidence import (
-    event_evidence,
-    rule_evidence,
-)
+from formateur.report.wording.fact_evidence import event_evidence, rule_evidence
 from formateur.report.wording.naming import Names
 from formateur.voting.evaluation import quotas_of
 from formateur.voting.tally import Figure

@@ -24,11 +24,7 @@ from formateur.analysis.findings.time_limits import (
     is_minor,
     is_worth_telling,
 )
-from formateur.analysis.goals.pending_votes import (
-    called_vote,
-    next_vote,
-    unreported_vote,
-)
+from formateur.analysis.goals.pending_votes import called_vote, next_vote, unreported_vote
 from formateur.constitution.consequences import Sanction
 from formateur.constitution.step_text import step_label, verb_phrase
 from formateur.record import events

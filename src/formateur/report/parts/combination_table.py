@@ -32,14 +32,7 @@ from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Entry
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.evidence import Evidence, Role, in_role
-from formateur.report.document.messages import (
-    Argument,
-    join,
-    phrase,
-    plain_note,
-    say,
-    sum_evidence,
-)
+from formateur.report.document.messages import Argument, join, phrase, plain_note, say, sum_evidence
 from formateur.report.document.sections import (
     RouteItem,
     Routes,

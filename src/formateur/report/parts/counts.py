@@ -21,10 +21,7 @@ from formateur.analysis.findings.finding import STALE_DAYS
 from formateur.analysis.findings.pledge_strength import weakness_of
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.stability import Stability, assess_stability
-from formateur.analysis.vote_arithmetic import (
-    has_groups,
-    threshold_group,
-)
+from formateur.analysis.vote_arithmetic import has_groups, threshold_group
 from formateur.analysis.whip import LegalThreshold, WhipCount, legal_threshold
 from formateur.constitution.step_text import verb_phrase
 from formateur.record.derived.bargaining import Round, RoundStatus, running_round

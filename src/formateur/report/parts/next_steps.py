@@ -34,12 +34,7 @@ from formateur.constitution.consequences import (
 )
 from formateur.constitution.decisions import DissolutionPower
 from formateur.constitution.procedure import Procedure
-from formateur.constitution.step_text import (
-    acting_body,
-    group_label,
-    step_label,
-    verb_phrase,
-)
+from formateur.constitution.step_text import acting_body, group_label, step_label, verb_phrase
 from formateur.constitution.steps import WITHOUT_LIMIT, Motion, Step, motion_key
 from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.model.fates import Fate

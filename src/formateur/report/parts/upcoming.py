@@ -22,23 +22,13 @@ from formateur.constitution.deadlines import MANDATE_SUFFIX, StartedDeadline
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import Dissolution
 from formateur.constitution.step_text import acting_body, describe_task, step_label, verb_phrase
-from formateur.constitution.steps import (
-    ActAfterDeadline,
-    Deadline,
-    Step,
-    motion_key,
-)
+from formateur.constitution.steps import ActAfterDeadline, Deadline, Step, motion_key
 from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import ConfidenceVote, DeadlineSet, Election, Scheduled
 from formateur.record.model.event import Aspect, Entry, Subject
 from formateur.record.situation import Situation
 from formateur.report.document.evidence import Evidence
-from formateur.report.document.messages import (
-    Argument,
-    format_due,
-    join,
-    phrase,
-)
+from formateur.report.document.messages import Argument, format_due, join, phrase
 from formateur.report.document.sections import DatedLine, Sentence, Tag
 from formateur.report.events.vote_events import vote_arguments
 from formateur.report.wording.count_evidence import days_evidence

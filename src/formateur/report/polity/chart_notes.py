@@ -11,11 +11,7 @@ from formateur.report.document.messages import join, phrase
 from formateur.report.document.sections import PartySeats, SeatCount, evidence_in
 from formateur.report.polity.ballot_builder import BallotBuilder
 from formateur.report.wording.assemble import date_count
-from formateur.report.wording.fact_evidence import (
-    government_evidence,
-    rule_evidence,
-    seat_evidence,
-)
+from formateur.report.wording.fact_evidence import government_evidence, rule_evidence, seat_evidence
 
 MAX_PUBLISHERS = 2
 

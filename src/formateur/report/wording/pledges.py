@@ -23,14 +23,7 @@ from formateur.record.situation import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.report.document.evidence import Role, in_role
 from formateur.report.document.layout import short_citation
-from formateur.report.document.messages import (
-    Argument,
-    Name,
-    join,
-    phrase,
-    say,
-    statement,
-)
+from formateur.report.document.messages import Argument, Name, join, phrase, say, statement
 from formateur.report.document.sections import Obstacle, Obstacles, Row, Sentence
 from formateur.report.wording.fact_evidence import (
     amendment_evidence,

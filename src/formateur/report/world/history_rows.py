@@ -33,12 +33,7 @@ from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.record.state.party_names import short_arabic_names
-from formateur.report.world.cells import (
-    cabinet_cells,
-    fragmentation,
-    leader_cells,
-    rule_cells,
-)
+from formateur.report.world.cells import cabinet_cells, fragmentation, leader_cells, rule_cells
 from formateur.report.world.rows import NOT_APPLICABLE, WITHOUT_GOVERNMENT, Cells, WorldRow
 from formateur.spelling import normalize_name
 

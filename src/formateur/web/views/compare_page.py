@@ -22,11 +22,7 @@ from formateur.report.world.class_columns import (
     with_classes,
 )
 from formateur.report.world.conditions import PARTY_COLUMNS, signs_of
-from formateur.report.world.list_report import (
-    DETAILS,
-    SHOWN,
-    decimals_of,
-)
+from formateur.report.world.list_report import DETAILS, SHOWN, decimals_of
 from formateur.report.world.polity_tables import TABLES, PolityTables, world_columns, world_tables
 from formateur.report.world.query import (
     MAX_VACANCY_DAYS,

@@ -14,11 +14,7 @@ from formateur.record.catalog.countries import country, country_in_sentence
 from formateur.record.catalog.library import library_formations
 from formateur.report.document.messages import phrase
 from formateur.report.listings.wait_precedents import comparable_parliaments
-from formateur.report.world.wait_statistics import (
-    WaitGroup,
-    describe_trend,
-    wait_groups,
-)
+from formateur.report.world.wait_statistics import WaitGroup, describe_trend, wait_groups
 from formateur.web.addresses import year_address
 from formateur.web.render import EXPORT_SCRIPTS, render
 

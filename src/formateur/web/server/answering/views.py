@@ -9,10 +9,7 @@ from http import HTTPStatus
 from pathlib import Path
 
 from formateur.editing.change_log import StaleEditError
-from formateur.editing.corrections import (
-    PossibleCorrectionError,
-    latest_originals,
-)
+from formateur.editing.corrections import PossibleCorrectionError, latest_originals
 from formateur.editing.elections import SeatTotalError
 from formateur.editing.open_matters import OpenMattersError
 from formateur.editing.undo import requested_change, user_events

@@ -16,10 +16,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from formateur.errors import FormateurError
-from formateur.record.catalog.library import (
-    library_formations,
-    polity_id_of,
-)
+from formateur.record.catalog.library import library_formations, polity_id_of
 from formateur.storage.lookup import find_period, is_period_id
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page, site_address

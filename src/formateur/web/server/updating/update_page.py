@@ -6,11 +6,7 @@ from datetime import date
 from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
-from formateur.importers.contact import (
-    WHY_CONTACT,
-    read_contact,
-    save_contact,
-)
+from formateur.importers.contact import WHY_CONTACT, read_contact, save_contact
 from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import is_library_polity, library_polities
 from formateur.report.document.messages import as_heading
