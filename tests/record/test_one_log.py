@@ -340,3 +340,8 @@ def test_a_malformed_event_leaves_the_librarys_days_answerable(
     for day in (last_day + timedelta(days=1), None):  # only the user's events could tell
         with pytest.raises(fm.RecordError, match=r"iraq\.yaml:6:"):
             fm.brief("Iraq", date=day)
+
+
+@pytest.mark.parametrize("day", ["2005-07-17", "2005-07-18"])  # the coverage changes between them
+def test_an_alliances_victory_is_told_until_the_wait_ends(day: str) -> None:
+    assert "talks-alliance-won" in [sentence.key for sentence in fm.brief("Lebanon", date=day).lead]

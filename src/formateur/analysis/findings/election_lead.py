@@ -169,7 +169,7 @@ def _second_most_seats(situation: Situation, won: Mapping[str, int]) -> int:
 
 def _with_winning_alliance(lead: ElectionLead, situation: Situation) -> ElectionLead:
     """Add to ``lead`` the largest bloc of polling day, if it has beaten every party."""
-    if not situation.blocs or lead.day < situation.period.begins or is_chamber_pending(situation):
+    if not situation.blocs or is_chamber_pending(situation):
         return lead
     then = _situation_when_counted(lead, situation)
     alliances = [bloc for bloc in electoral_alliances(then) if bloc in situation.blocs]
