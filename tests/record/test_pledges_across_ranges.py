@@ -121,3 +121,9 @@ def test_the_record_has_no_pledge_of_an_earlier_parliament_on_its_latest_days() 
 def test_a_formations_timeline_tells_a_pledge_that_repeats_one_from_before_it() -> None:
     text = " ".join(printed("timeline israel-2020").split())
     assert "Blue and White, the Joint List and Labor would not back Benjamin Netanyahu" in text
+
+
+def test_a_party_is_not_said_to_break_the_pledge_of_its_predecessor() -> None:
+    thailand = fm.load("Thailand").on("2025-09-03")
+    assert "mfp-never-with-generals" in {lapse.part.id for lapse in thailand.lapses}
+    assert "breaks a pledge" not in str(fm.brief(thailand))

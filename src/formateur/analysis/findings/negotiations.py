@@ -38,8 +38,9 @@ from formateur.record.derived.party_sizes import (
     sort_by_size,
 )
 from formateur.record.model.commitment_terms import Commitment, Firmness
+from formateur.record.model.event import names_in
 from formateur.record.situation import Situation
-from formateur.record.state.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment, Lapse
 
 EXCLUSIONS = frozenset({"never_with", "not_relying_on"})  # kinds of commitment
 
@@ -180,12 +181,18 @@ def find_broken_pledges(situation: Situation) -> BrokenPledges | None:
     for lapse in situation.lapses:
         if lapse.cause.key != deal.key or lapse.was.is_from_deal:
             continue  # something else ended it, or it was only part of an earlier deal
-        if _is_breach(lapse.part, situation):
+        if _is_breach(lapse.part, situation) and not _is_inherited(lapse, situation):
             broken.append(lapse)
     if not broken:
         return None
     statements = [lapse.was.latest for lapse in broken]
     return BrokenPledges(tuple(lapse.part.id for lapse in broken), evidence=(deal, *statements))
+
+
+def _is_inherited(lapse: Lapse, situation: Situation) -> bool:
+    """True if a party has a pledge from one that merged into it, and so never made it."""
+    named = names_in([lapse.was.entry])
+    return named.union(situation.parties_of(named)).isdisjoint(lapse.part.by)
 
 
 def _is_breach(pledge: Commitment, situation: Situation) -> bool:
