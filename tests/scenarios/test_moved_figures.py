@@ -28,3 +28,16 @@ def test_a_scenario_that_touches_no_vote_says_so_and_gives_the_seats() -> None:
     report = fm.what_if(fm.assume(day, "The Greens will not govern with the AfD"))
     assert report.lead[0].key == "scenario-same"
     assert report.find(SeatCount)[0].seats("for") == 328
+
+
+@pytest.mark.parametrize(
+    ("place", "day", "party", "away", "against"),
+    [("Czechia", "2025-11-09", "ano", 80, 92), ("Croatia", "2015-11-30", "sdp", 42, 50)],
+)
+def test_an_opponent_is_not_said_to_boycott(
+    place: str, day: str, party: str, away: int, against: int
+) -> None:
+    report = fm.what_if(fm.assume(fm.load(place).on(day), f"{party} boycotts the vote"))
+    rows = {row.label: row.seats for row in report.find(Comparison)[0].after.rows}
+    assert (rows["Boycott"], rows["Against, may stay away"]) == (away, against)
+    assert f"{away} boycotting" in " ".join(sentence.text for sentence in report.lead)

@@ -400,8 +400,10 @@ class WhipCount:
 
     def _attendance_row(self, position: MemberPosition) -> str:
         assert self.count.decisive  # noqa: S101 - it is a quorum
-        rows = {Side.PROMISED: "attends", Side.REFUSED: "boycotts"}
-        return rows.get(self.count.decisive.side_of(position), "undeclared")
+        side = self.count.decisive.side_of(position)
+        if side is Side.REFUSED:  # an opponent need not help, but has announced no boycott
+            return "boycotts" if position.kind is Position.BOYCOTTS else "may_stay_away"
+        return "attends" if side is Side.PROMISED else "undeclared"
 
     def _voting_row(self, position: MemberPosition) -> str:
         if position.kind is not Position.FOR:

@@ -85,6 +85,7 @@ SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
     "against_if": "against",
     "against": "against",
     "rival": "against",
+    "may_stay_away": "boycotts",
     "boycotts": "boycotts",
 }
 

@@ -5,7 +5,7 @@ from datetime import date
 from functools import lru_cache
 
 from formateur.analysis.counts.counting import VoteCount
-from formateur.analysis.counts.positions import Basis, Position
+from formateur.analysis.counts.positions import Basis, Position, seats_in
 from formateur.analysis.findings.finding import events_of, on_record, statements_of
 from formateur.analysis.findings.key_vote import votes_won
 from formateur.analysis.results import Analysis
@@ -186,10 +186,12 @@ def _vote_sum(whip: WhipCount) -> Evidence:
         )
     if threshold and kind == "quorum":
         seated = count.composition.whole.seated
+        opposed = seats_in(whip.rows.get("may_stay_away", ()))
         return sum_evidence(
             "evidence-quorum",
             members=seated,
-            away=seated - threshold.at_best,
+            away=seated - threshold.at_best - opposed,
+            opposed=opposed,
             present=threshold.at_best,
             quorum=threshold.required,
             promised=threshold.promised,

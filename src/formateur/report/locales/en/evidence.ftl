@@ -2,7 +2,10 @@
 
 ## Sums. $sum is such as "CDU 164 + SPD 120 = 284".
 
-evidence-quorum = { $members } members − { $away } boycotting = { $present }; the quorum is { $quorum }.{ $promised ->
+evidence-quorum = { $members } members − { $away } boycotting{ $opposed ->
+    [0] {""}
+   *[other] {" "}− { $opposed } against
+} = { $present }; the quorum is { $quorum }.{ $promised ->
     [0] {""}
    *[other] {" "}Expected to attend: { $promised }.
 }{ $backing ->

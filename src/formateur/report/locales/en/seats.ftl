@@ -29,6 +29,7 @@ seats-row = { $row ->
     [presumed] Outside the government
     [withholds] Will not vote for
     [against] Against
+    [may_stay_away] Against, may stay away
     [boycotts] Boycott
     [government] Government
     [support] { $has_cabinet ->
