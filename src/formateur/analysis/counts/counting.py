@@ -14,7 +14,7 @@ Verdicts rest on these counts. What a reader is shown of them is in `analysis.wh
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import IntEnum
 from functools import cached_property
@@ -139,6 +139,14 @@ class ThresholdCount:
         return {position.members: weights for position, weights in self.weights}
 
 
+def _vectors(weights: Sequence[Weights], actions: Iterable[Action]) -> frozenset[Vector]:
+    """Return what a member adds to the thresholds by each of some ``actions``, or by none."""
+    vectors = set()
+    for action in (Action.NO_SUPPORT, *actions):
+        vectors.add(tuple([by_action[action] for by_action in weights]))
+    return frozenset(vectors)
+
+
 def _best(weights: Weights, actions: Iterable[Action]) -> int:
     """Return the most that a member adds by one of ``actions``, or by giving no support."""
     best = weights[Action.NO_SUPPORT]
@@ -251,19 +259,11 @@ class VoteCount:
         classes = Counter[MemberClass]()
         for position in self.positions:
             actions = position.allowed if keeps_refusals else Action
-            promised = self._vectors(position.members, position.promised)
-            allowed = self._vectors(position.members, actions)
+            weights = [threshold.weights_of(position.members) for threshold in self.thresholds]
+            promised, allowed = _vectors(weights, position.promised), _vectors(weights, actions)
             classes[MemberClass(promised, allowed)] += position.seats
         bounds = tuple(threshold.requirement.lower_bound for threshold in self.thresholds)
         return fewest_changes(frozenset(classes.items()), bounds)
-
-    def _vectors(self, members: MemberRange, actions: Iterable[Action]) -> frozenset[Vector]:
-        """Return what one of ``members`` adds to the thresholds by each of ``actions``, or none."""
-        weights = [threshold.weights_of(members) for threshold in self.thresholds]
-        vectors = set()
-        for action in (Action.NO_SUPPORT, *actions):
-            vectors.add(tuple([by_action[action] for by_action in weights]))
-        return frozenset(vectors)
 
     def passes_if(self, parties: Iterable[str], action: Action) -> bool:
         """Return whether the vote passes if ``parties`` take ``action``, and no others move."""

@@ -142,6 +142,10 @@ def _position(
     effects: Effects, members: MemberRange, vote: int, valuation: Valuation
 ) -> MemberPosition:
     """Equation (3): what is promised and what is allowed."""
+    if (members, vote) not in effects.promises and (members, vote) not in effects.refusals:
+        return MemberPosition(
+            members, Position.UNDECLARED, Basis.NONE, frozenset(), EVERY_ACTION, (), ()
+        )
     promises = [
         promise
         for promise in effects.promises.get((members, vote), ())

@@ -11,7 +11,7 @@ A party dissents if the bloc's pledge lists it under ``dissent``, or if it has i
 candidate or backed a rival. It no longer does once it backs the candidate in its own name.
 """
 
-from collections.abc import Iterator
+from functools import lru_cache
 from typing import NamedTuple
 
 from formateur.record.model.commitment_terms import Commitment, Firmness
@@ -35,8 +35,10 @@ class Dissent(NamedTuple):
         return candidates
 
 
-def find_dissent(situation: Situation) -> Iterator[Dissent]:
-    """Yield each pledge of a bloc for a candidate from which some of its parties dissent."""
+@lru_cache(maxsize=2)  # each count of a day, or of its eve, asks for it
+def find_dissent(situation: Situation) -> tuple[Dissent, ...]:
+    """Return each pledge of a bloc for a candidate from which some of its parties dissent."""
+    found = []
     for active in situation.commitments.values():
         pledge = active.commitment
         if not isinstance(pledge, Backs) or pledge.members:
@@ -45,7 +47,8 @@ def find_dissent(situation: Situation) -> Iterator[Dissent]:
             if bloc not in situation.blocs:
                 continue
             if parties := _dissenting_parties(bloc, pledge, active, situation):
-                yield Dissent(bloc, active, parties)
+                found.append(Dissent(bloc, active, parties))
+    return tuple(found)
 
 
 def dissenters(situation: Situation, candidate: object) -> set[str]:
