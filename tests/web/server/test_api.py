@@ -139,7 +139,12 @@ def test_an_etag_holds_until_the_answer_changes(
     try:
         assert client.get(address, headers=known).status_code == 200
         own.write_text("[")
-        broken = client.get(address)
+        for _ in range(2):  # the second answer may be a kept one
+            of_library = client.get(address)
+            assert of_library.status_code == 200
+            assert "cannot be used" in of_library.headers["formateur-warning"]
+            assert str(home) not in of_library.text + of_library.headers["formateur-warning"]
+        broken = client.get(address.partition("?")[0])
         assert (broken.status_code, own.name in broken.text) == (422, False)
         assert "formateur-warning" in client.get("/api/v1/polities").headers
     finally:
