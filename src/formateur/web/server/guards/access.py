@@ -46,6 +46,11 @@ class Visitor(NamedTuple):
         """Whose turns their requests take; empty if users cannot be told apart."""
         return self.name or self.address
 
+    @property
+    def is_known(self) -> bool:
+        """True for the holder of the token, and for whoever a desk's proxy has named."""
+        return self.may_write or bool(self.name)
+
 
 @dataclass(frozen=True)
 class Access:
