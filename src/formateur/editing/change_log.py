@@ -114,7 +114,7 @@ def history_file(path: Path) -> Path:
     return home / "history" / f"{file.stem}-{checksum(ascii(file.parts))}.jsonl"
 
 
-def append_change(path: Path, change: FileChange) -> None:
+def append_change(path: Path, change: BaseModel) -> None:
     """Add a change to the history of a file whose lock is held, and flush it to the disk."""
     log = history_file(path)
     log.parent.mkdir(parents=True, exist_ok=True)
