@@ -208,7 +208,7 @@ def mark_as_sent(name: str, issue: Issue, document: Callable[[], bytes], author:
 
 
 def take_back_issue(name: str, stem: str, author: Author) -> None:
-    """Undo `mark_as_sent` of the last issue, whose file has that ``stem``, so that it is news again.
+    """Undo `mark_as_sent` of the last issue, whose file has that ``stem``.
 
     Raises
     ------
@@ -220,9 +220,7 @@ def take_back_issue(name: str, stem: str, author: Author) -> None:
     def take_back() -> str:
         sent = issue_files(name)
         if not sent or sent[-1].stem != stem:
-            raise StaleEditError(
-                "that is no longer the last issue, and only that can be taken back"
-            )
+            raise StaleEditError("only the last issue can be taken back, and that is another now")
         what = f"Took back the issue of {format_date(read_issue(sent[-1]).day)}"
         before = sent[-1].read_bytes().decode()
         append_change(path, BriefingChange(entered=author.now(), what=what, before=before))
@@ -236,7 +234,9 @@ def take_back_issue(name: str, stem: str, author: Author) -> None:
 def briefing_history(name: str) -> list[BriefingChange]:
     """Return the changes to a briefing, the newest first, without any line that was broken off."""
     log, changes = history_file(briefing_file(name)), []
-    for line in log.read_bytes().splitlines() if log.is_file() else ():
+    if not log.is_file():
+        return []
+    for line in log.read_bytes().splitlines():
         with suppress(ValidationError):
             changes.append(BriefingChange.model_validate_json(line))
     return changes[::-1]
