@@ -63,7 +63,7 @@ def test_the_world_may_be_asked_for_in_csv(monkeypatch: pytest.MonkeyPatch) -> N
         (f"{PLACE} --table parties --format json -o a.csv", "or write -o FILE.json"),
         (f"{PLACE} --table parties --format text -o a.csv", "or write -o FILE.txt"),
         (f"{PLACE} --table parties --format csv -o a.json", "or write -o FILE.csv"),
-        (f"{PLACE} --format html -o a.txt", "or leave out --output and add > FILE.html"),
+        (f"{PLACE} --format html -o a.txt", "leave out --format, or write -o FILE.html"),
         (f"{PLACE} -o A.CSV", "holds one table; add --table"),
         (f"{PLACE} -o a.xlsx", "write .csv, which Excel opens"),
         (f"{PLACE} --sign key", "--sign goes with --record"),

@@ -11,6 +11,7 @@ import formateur as fm
 from formateur.cli.options import (
     Assumptions,
     Date,
+    Output,
     Overlay,
     Place,
     ReportFormat,
@@ -35,6 +36,7 @@ def brief(
     assumptions: Assumptions = None,
     full: Annotated[bool, typer.Option("--full", help="Add every rule and source.")] = False,
     output_format: ReportFormat = "text",
+    output: Output = None,
     overlay: Overlay = None,
 ) -> None:
     """Who governs, or whether the next vote can pass."""
@@ -44,12 +46,14 @@ def brief(
     name = " ".join(place or ())
     if not is_place_on(name, date):
         question = partial(fm.brief, name, date=date, vote=vote, full=full, overlays=overlay)
-        print_answer(question, assumptions, output_format)
+        print_answer(question, assumptions, output_format, output)
         return
     period, day = load_period(place, date, overlay)
     situation = period.on(day or current_day(period))
-    print_answer(partial(fm.brief, situation, vote=vote, full=full), assumptions, output_format)
-    if vote or assumptions or full or output_format != "text":
+    print_answer(
+        partial(fm.brief, situation, vote=vote, full=full), assumptions, output_format, output
+    )
+    if vote or assumptions or full or output or output_format != "text":
         return
     if outcome := describe_outcome(situation):
         typer.echo(f"\n{outcome}", err=True)
@@ -94,6 +98,7 @@ def why(
     ] = False,
     assumptions: Assumptions = None,
     output_format: ReportFormat = "text",
+    output: Output = None,
     overlay: Overlay = None,
 ) -> None:
     """The obstacles, and what is on the table."""
@@ -107,7 +112,7 @@ def why(
         full=full,
         overlays=overlay,
     )
-    print_answer(question, assumptions, output_format)
+    print_answer(question, assumptions, output_format, output)
 
 
 def forecast(
@@ -135,6 +140,7 @@ def forecast(
         bool, typer.Option("--track-record", help="Score past forecasts against simple baselines.")
     ] = False,
     output_format: TableFormat = "text",
+    output: Output = None,
     overlay: Overlay = None,
 ) -> None:
     """Who will govern, if a vote will pass or a cabinet last."""
@@ -144,7 +150,7 @@ def forecast(
             others | {"--full": full, "--distribution": distribution},
             "does not go with --track-record: it covers all polities",
         )
-        print_report(fm.track_record_report(), output_format)
+        print_report(fm.track_record_report(), output_format, output)
         return
     if output_format not in ("json", "csv"):
         reject_options(
@@ -158,4 +164,4 @@ def forecast(
         distribution=distribution,
         overlays=overlay,
     )
-    print_answer(question, assumptions, output_format)
+    print_answer(question, assumptions, output_format, output)

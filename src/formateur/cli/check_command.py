@@ -7,6 +7,7 @@ from typing import Annotated
 import typer
 
 from formateur.cli.options import (
+    Output,
     Overlay,
     Scheduler,
     TableFormat,
@@ -56,6 +57,7 @@ def check(
         int | None, typer.Option("--drop", metavar="NUMBER", help="Leave out this event of yours.")
     ] = None,
     output_format: TableFormat = "text",
+    output: Output = None,
     overlay: Overlay = None,
     workers: Workers = None,
     scheduler: Scheduler = None,
@@ -64,7 +66,7 @@ def check(
     is_review = not (stale or replay or library or fix)
     if is_review and (reviewed := records_to_review(files or (), overlay or ())):
         reject_options({"--workers": workers, "--scheduler": scheduler}, "goes with --replay")
-        review(reviewed, output_format, keep=keep, drop=drop)
+        review(reviewed, output_format, output, keep=keep, drop=drop)
         return
     decisions = {"--keep": keep is not None, "--drop": drop is not None}
     reject_options(decisions, "goes with a place: formateur check Spain --keep 2")
@@ -73,15 +75,19 @@ def check(
         reject_options(
             others | {"--workers": workers, "--scheduler": scheduler}, "does not go with --stale"
         )
-        _list_stale(files or (), output_format)
+        _list_stale(files or (), output_format, output)
         return
     if replay:
         reject_options({"--library": library}, "is not needed: --replay alone replays the library")
         reject_options({"--fix": fix}, "does not go with --replay; convert the files first")
-        _replay(files, output_format, overlay, workers, scheduler)
+        _replay(files, output_format, output, overlay, workers, scheduler)
         return
-    unused = {"--format": output_format != "text", "--overlay": overlay, "--workers": workers}
-    reject_options({**unused, "--scheduler": scheduler}, "goes with --replay")
+    unused = {
+        "-o": output,
+        "--format": output_format != "text" and not output,
+        "--overlay": overlay,
+    }
+    reject_options({**unused, "--workers": workers, "--scheduler": scheduler}, "goes with --replay")
     paths = [Path(file) for file in files or ()]
     if fix:
         _fix(paths, library=library)
@@ -89,7 +95,7 @@ def check(
         _validate(paths, library=library)
 
 
-def _list_stale(places: Sequence[str], output_format: str) -> None:
+def _list_stale(places: Sequence[str], output_format: str, output: Path | None) -> None:
     """Print what is overdue or old in some polities, or in all, with the user's own events."""
     from formateur.record.catalog.library import library_polities, polity_id_of
     from formateur.report.listings.stale import stale_report
@@ -97,9 +103,8 @@ def _list_stale(places: Sequence[str], output_format: str) -> None:
     from formateur.storage.lookup import find_polity
 
     polity_ids = [find_polity(polity_id_of(place)) for place in places] or library_polities()
-    print_report(
-        stale_report(map(load_or_library, dict.fromkeys(polity_ids)), today()), output_format
-    )
+    report = stale_report(map(load_or_library, dict.fromkeys(polity_ids)), today())
+    print_report(report, output_format, output)
 
 
 def _fix(named: list[Path], *, library: bool) -> None:
@@ -177,6 +182,7 @@ def _validate(files: list[Path], *, library: bool) -> None:
 def _replay(
     places: list[str] | None,
     output_format: str,
+    output: Path | None,
     overlay: list[Path] | None,
     workers: int | None,
     scheduler: str | None,
@@ -199,7 +205,7 @@ def _replay(
     with job_runner("replaying", workers, scheduler) as runner:
         replayed = replay_all(periods, runner)
     report = ballots_report(replayed[0]) if len(replayed) == 1 else library_report(replayed)
-    print_report(report, output_format)
+    print_report(report, output_format, output)
     faults = [f"{run.summary['formation']}: {fault}" for run in replayed for fault in run.faults]
     if faults:
         typer.echo("\n".join(faults), err=True)

@@ -9,6 +9,7 @@ import formateur as fm
 from formateur.cli.options import (
     Assumptions,
     Date,
+    Output,
     Overlay,
     TableFormat,
     Vote,
@@ -98,6 +99,7 @@ def coalitions(
         typer.Option("--weights", metavar="A=N,…", help="Without a place: each player's votes."),
     ] = None,
     output_format: TableFormat = "text",
+    output: Output = None,
     overlay: Overlay = None,
 ) -> None:
     """Coalitions and whom they need; --power for voting power."""
@@ -124,4 +126,4 @@ def coalitions(
                 overlays=overlay,
             )
 
-    print_answer(question, assumptions, output_format)
+    print_answer(question, assumptions, output_format, output)

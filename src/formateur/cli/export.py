@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Annotated, Literal, get_args
 import typer
 
 from formateur.cli.options import (
+    FORMAT_HELP,
     Overlay,
     Places,
-    TableFormat,
     load_period,
     load_situation,
     print_report,
@@ -40,7 +40,6 @@ TableName = Literal[
     "sources",
     "all",
 ]
-SUFFIX_OF_FORMAT = {"csv": ".csv", "json": ".json", "md": ".md", "text": ".txt"}
 
 
 def export(
@@ -77,7 +76,10 @@ def export(
         ),
     ] = False,
     sign: Sign = None,
-    output_format: TableFormat = "text",
+    output_format: Annotated[
+        Literal["text", "json", "csv", "md", "html", "docx"],
+        typer.Option("--format", help=FORMAT_HELP),
+    ] = "text",
     overlay: Overlay = None,
 ) -> None:
     """The record as tables, printed or written into a folder."""
@@ -133,14 +135,15 @@ def _check_csv_has_table(table: TableName, output_format: str) -> None:
 def _check_file(file: Path, table: TableName, asked_format: str | None) -> None:
     """Refuse a suffix that is unknown, or that is not that of the format asked for."""
     from formateur.errors import FormateurError
+    from formateur.report.document.reports import FORMAT_OF_ENDING
 
     suffix = file.suffix.lower()
-    if suffix not in SUFFIX_OF_FORMAT.values():
+    if suffix not in FORMAT_OF_ENDING:
         raise FormateurError(
-            f"{file}: write .csv, which Excel opens, or .json, .md or .txt; "
+            f"{file}: write .csv, which Excel opens, or .json, .md, .txt, .html or .docx; "
             ".sqlite goes with --world"
         )
-    if asked_format and SUFFIX_OF_FORMAT.get(asked_format) != suffix:
+    if asked_format and asked_format != FORMAT_OF_ENDING[suffix]:
         remedy = _format_remedy(asked_format)
         raise FormateurError(f"--format {asked_format} does not go with {file}; {remedy}")
     _check_csv_has_table(table, suffix[1:])
@@ -158,9 +161,8 @@ def _check_folder(folder: Path, table: TableName, asked_format: str | None) -> N
 
 
 def _format_remedy(asked_format: str) -> str:
-    if suffix := SUFFIX_OF_FORMAT.get(asked_format):
-        return f"leave out --format, or write -o FILE{suffix}"
-    return f"leave out --format, or leave out --output and add > FILE.{asked_format}"
+    suffix = "txt" if asked_format == "text" else asked_format
+    return f"leave out --format, or write -o FILE.{suffix}"
 
 
 def _check_world_format(output: Path | None, asked_format: str | None) -> None:
@@ -179,13 +181,9 @@ def _export_periods(periods: list[Period], table: TableName, output: Path) -> No
     """Write the tables of ``periods`` into a file or, if ``output`` has no suffix, a folder."""
     from formateur.export.dataset import export as write_tables
     from formateur.export.dataset import record_report
-    from formateur.storage.formats.atomic_write import save
 
-    if suffix := output.suffix.lower():
-        text = record_report(periods, table).render(suffix[1:])
-        # Without a byte-order mark, Excel on Windows reads a CSV file in the local code page.
-        save(output, text.encode("utf-8-sig" if suffix == ".csv" else "utf-8"))
-        typer.echo(f"{output} written", err=True)
+    if output.suffix:
+        print_report(record_report(periods, table), "text", output)
         return
     files = write_tables(periods, output)
     typer.echo(f"{len(files)} files written to {output}", err=True)

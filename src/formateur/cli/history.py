@@ -6,11 +6,14 @@ import typer
 
 import formateur as fm
 from formateur.cli.options import (
+    Output,
     Overlay,
     Scheduler,
     Workers,
     complete_place,
+    format_option,
     job_runner,
+    print_bytes,
     print_report,
     progress_line,
 )
@@ -39,11 +42,13 @@ def timeline(
         str | None, typer.Option("--date", metavar="DATE", help="Use nothing known after that day.")
     ] = None,
     output_format: Annotated[
-        Literal["text", "json", "csv", "md", "html", "atom", "ics"],
-        typer.Option(
-            "--format", help="atom is a feed of the news, ics a calendar of the dates to come."
+        Literal["text", "json", "csv", "md", "html", "docx", "atom", "ics"],
+        format_option(
+            "docx is Word, atom a feed of the news, ics a calendar of the dates to come.",
+            has_feeds=True,
         ),
     ] = "text",
+    output: Output = None,
     overlay: Overlay = None,
     workers: Workers = None,
     scheduler: Scheduler = None,
@@ -73,7 +78,7 @@ def timeline(
         with progress_line("reading") as progress:
             countries = followed_countries(words, since, date, overlay, progress)
         feed = atom(countries) if output_format == "atom" else ics(countries)
-        typer.echo(feed.encode(), nl=False)  # as bytes, so that line ends stay as they are
+        print_bytes(feed.encode(), output)  # so that line ends stay as they are
         return
     with job_runner("working out", workers, scheduler) as runner:
         report = fm.chronology(
@@ -85,4 +90,4 @@ def timeline(
             overlays=overlay,
             executor=runner,
         )
-    print_report(report, output_format)
+    print_report(report, output_format, output)

@@ -5,7 +5,7 @@ from typing import Annotated
 import typer
 
 import formateur as fm
-from formateur.cli.options import Places, TableFormat, print_report, progress_line
+from formateur.cli.options import Output, Places, TableFormat, print_report, progress_line
 from formateur.questions.arguments import split_places
 
 # A paragraph that begins with a backspace is not wrapped.
@@ -109,6 +109,7 @@ def list_library(
         typer.Option("--sentences", help="List the sentences that files, add and --if understand."),
     ] = False,
     output_format: TableFormat = "text",
+    output: Output = None,
 ) -> None:
     """Who governs where; compare leaders, cabinets and elections.
 
@@ -134,4 +135,4 @@ def list_library(
     is_filtered = any((region, state, since, date, where, sort, limit))
     if output_format == "csv" and is_filtered:  # a table has no room for the caveats
         typer.echo(" ".join(map(str, report.lead)), err=True)
-    print_report(report, output_format)
+    print_report(report, output_format, output)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from io import TextIOWrapper
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import typer
 
@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 
 MAX_WIDTH = 120  # columns; longer lines are hard to read
 CLEAR_LINE = "\r\x1b[K"
+FORMAT_HELP = "The output format; docx is Word."
+FEED_ENDINGS = (".atom", ".ics")
 
 # --- shell completion -----------------------------------------------------------------------------
 
@@ -66,6 +68,58 @@ def complete_sentence_argument(context: typer.Context, incomplete: str) -> list[
         )
     except FormateurError:
         return complete_place(incomplete)
+
+
+# --- the format of the output ---------------------------------------------------------------------
+
+
+def choose_format(asked_format: str | None, output: Path | None, *, has_feeds: bool = False) -> str:
+    """Return the format for the file ``output``, by its ending, or else for stdout.
+
+    Raises
+    ------
+    FormateurError
+        If the ending is unknown or not that of ``asked_format``, if the file's folder is missing,
+        or if a Word file would be printed on a terminal.
+    """
+    from formateur.errors import FormateurError
+
+    if output is None:
+        if asked_format == "docx" and sys.stdout.isatty():
+            raise FormateurError("a terminal cannot show a Word file; name one: -o answer.docx")
+        return asked_format or "text"
+
+    from formateur.report.document.reports import format_of_file
+
+    ending = output.suffix.lower()
+    file_format = ending[1:] if has_feeds and ending in FEED_ENDINGS else format_of_file(output)
+    if asked_format not in (None, file_format):
+        raise FormateurError(
+            f"--format {asked_format} does not go with {output}; "
+            "leave out --format, since the ending of the file decides"
+        )
+    if not output.parent.is_dir():
+        raise FormateurError(
+            f"there is no folder '{output.parent}'; make it first, or name another"
+        )
+    return file_format
+
+
+def format_option(help_text: str = FORMAT_HELP, *, has_feeds: bool = False) -> Any:
+    """Return the option ``--format`` for a command whose `Output` is named ``output``.
+
+    The command gets the format that both ask for, and does no work if they disagree.
+    """
+
+    def settle(context: typer.Context, option: typer.CallbackParam, value: str) -> str:
+        if context.resilient_parsing:  # the shell is completing a word
+            return value
+        source = context.get_parameter_source(option.name or "")
+        asked_format = None if source and source.name == "DEFAULT" else value
+        output = context.params.get("output")
+        return choose_format(asked_format, Path(output) if output else None, has_feeds=has_feeds)
+
+    return typer.Option("--format", help=help_text, callback=settle)
 
 
 # --- common arguments and options -----------------------------------------------------------------
@@ -140,12 +194,17 @@ Scheduler = Annotated[
     str | None,
     typer.Option("--scheduler", metavar="ADDRESS", help="Use a Dask cluster: tcp://10.0.0.5:8786."),
 ]
-TableFormat = Annotated[
-    Literal["text", "json", "csv", "md", "html"],
-    typer.Option("--format", help="The output format."),
-]
-ReportFormat = Annotated[
-    Literal["text", "json", "md", "html"], typer.Option("--format", help="The output format.")
+TableFormat = Annotated[Literal["text", "json", "csv", "md", "html", "docx"], format_option()]
+ReportFormat = Annotated[Literal["text", "json", "md", "html", "docx"], format_option()]
+Output = Annotated[
+    Path | None,
+    typer.Option(
+        "--output",
+        "-o",
+        metavar="FILE",
+        help="Write a file: .docx for Word, .html to mail or print, .md, .txt, .json or .csv.",
+        is_eager=True,  # so that it is known when --format is read
+    ),
 ]
 
 # --- parsing --------------------------------------------------------------------------------------
@@ -183,10 +242,24 @@ def print_data(text: str) -> None:
     print_text(text)
 
 
-def print_report(report: Report, output_format: str) -> None:
-    """Print a report on stdout as ``text``, ``md``, ``html``, ``json`` or ``csv``."""
+def print_bytes(content: bytes, output: Path | None) -> None:
+    """Write ``content`` into the file ``output``, or else print it on stdout."""
+    from formateur.storage.formats.atomic_write import save
+
+    if output:
+        save(output, content)
+        typer.echo(f"{output} written", err=True)
+    else:
+        typer.echo(content, nl=False)
+
+
+def print_report(report: Report, output_format: str, output: Path | None = None) -> None:
+    """Write a report into the file ``output``, or else print it on stdout in ``output_format``."""
     width = terminal_width()
-    if output_format != "text":
+    if output or output_format == "docx":
+        asked_format = None if output_format == "text" else output_format
+        print_bytes(report.to_bytes(choose_format(asked_format, output)), output)
+    elif output_format != "text":
         print_data(report.render(output_format))
     else:
         color = bool(width) and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
@@ -194,11 +267,14 @@ def print_report(report: Report, output_format: str) -> None:
 
 
 def print_answer(
-    question: Callable[..., Report], assumptions: Sequence[str] | None, output_format: str
+    question: Callable[..., Report],
+    assumptions: Sequence[str] | None,
+    output_format: str,
+    output: Path | None,
 ) -> None:
     """Print the answer to a question that takes ``assume``; ask if a sentence is ambiguous."""
     report = resolve_ambiguity(assumptions or (), lambda *sentences: question(assume=sentences))
-    print_report(report, output_format)
+    print_report(report, output_format, output)
 
 
 def _can_print_blocks() -> bool:

@@ -5,8 +5,8 @@ from typing import Annotated
 
 import typer
 
-from formateur.cli.options import ReportFormat, load_period, print_report, save_page
-from formateur.questions.arguments import parse_date_option, today
+from formateur.cli.options import Output, ReportFormat, load_period, print_report, save_page
+from formateur.questions.arguments import parse_date_option, reject_options, today
 
 
 def read(
@@ -32,11 +32,14 @@ def read(
     ] = None,
     page: Annotated[bool, typer.Option("--page", help="Write an HTML page instead.")] = False,
     output_format: ReportFormat = "text",
+    output: Output = None,
 ) -> None:
     """A news report beside the record: its figures, and what it omits."""
     from formateur.news.article import open_article
     from formateur.news.reading import read_article
 
+    if page:
+        reject_options({"-o": output}, "does not go with --page, which names its own file")
     period = load_period([place], date)[0] if place else None
     day = parse_date_option(date)
     reading = read_article(open_article(report), period=period, day=day, today=today())
@@ -48,6 +51,6 @@ def read(
             report_page(reading),
         )
     else:
-        print_report(reading.report, output_format)
-    if output_format == "text" and reading.is_day_guessed:
+        print_report(reading.report, output_format, output)
+    if (output or output_format == "text") and reading.is_day_guessed:
         typer.echo(f"\nIf you know its day, add it: --date {reading.day}", err=True)

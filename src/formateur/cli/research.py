@@ -6,6 +6,7 @@ from typing import Annotated
 import typer
 
 from formateur.cli.options import (
+    Output,
     Scheduler,
     TableFormat,
     Workers,
@@ -36,14 +37,17 @@ def reform(
         Path | None, typer.Option(metavar="FILE", help="Write an HTML page with a chart instead.")
     ] = None,
     output_format: TableFormat = "text",
+    output: Output = None,
     workers: Workers = None,
     scheduler: Scheduler = None,
 ) -> None:
     """What another rule would have done in the formations on record."""
     from formateur.errors import FormateurError
-    from formateur.questions.arguments import refusing_profiles
+    from formateur.questions.arguments import refusing_profiles, reject_options
     from formateur.reform.counterfactual import evaluate_reform
 
+    if page:
+        reject_options({"-o": output}, "does not go with --page: give one of them")
     if page and not page.parent.is_dir():  # refuse now, not after minutes of work
         raise FormateurError(f"--page: there is no folder {page.parent}; make it, or name another")
     name = " ".join(place)
@@ -54,4 +58,4 @@ def reform(
 
         save_page(page, reform_page(report))
     else:
-        print_report(report, output_format)
+        print_report(report, output_format, output)

@@ -24,7 +24,9 @@ def records_to_review(words: Sequence[str], overlays: Sequence[Path]) -> Records
     return dict.fromkeys(named or own_polities(), overlays)
 
 
-def review(records: Records, output_format: str, *, keep: int | None, drop: int | None) -> None:
+def review(
+    records: Records, output_format: str, output: Path | None, *, keep: int | None, drop: int | None
+) -> None:
     """Overrule if asked, and list the events; exit with 1 if a file or an event is invalid."""
     from formateur.errors import RecordError
     from formateur.report.listings.merge_report import merge_report
@@ -32,6 +34,8 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
 
     if len(records) > 1 and (keep, drop, output_format) != (None, None, "text"):
         raise typer.BadParameter("name one place for --keep, --drop or --format")
+    if len(records) > 1 and output:
+        raise typer.BadParameter("name one place for -o")
     if None not in (keep, drop):
         raise typer.BadParameter("overrule one event at a time: give --keep or --drop")
     has_errors = False
@@ -44,7 +48,7 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
             typer.echo(str(error), err=True)
             has_errors = True
             continue
-        print_report(merge_report(polity), output_format)
+        print_report(merge_report(polity), output_format, output)
         has_errors = has_errors or any(event.problems for event in polity.merged)
     if has_errors:
         raise typer.Exit(1)

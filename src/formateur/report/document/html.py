@@ -1,118 +1,176 @@
-"""A report as a fragment of HTML that needs no style sheet and no script, as a notebook shows it.
+"""A report as HTML: a whole document to mail or print, or a fragment as a notebook shows it.
 
-Text from files is escaped. Greys are mixed from the text's colour, so it suits a dark ground too.
+Both are tables with inline styles, since mail programs drop style sheets and pictures. Neither has
+a script, and all text is escaped.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
-from html import escape
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from itertools import groupby
 
+from formateur.record.catalog.library import version_note
+from formateur.report.document.bar_drawing import BarDrawing
+from formateur.report.document.blocks import Block, Grid, Paragraph, flatten
+from formateur.report.document.house_style import (
+    GREEN,
+    INK,
+    LOOKS,
+    MARGIN_MM,
+    RULE,
+    SOFT,
+    WHITE,
+    Look,
+    looks_under,
+)
 from formateur.report.document.layout import (
+    LINE_BREAK,
     Printable,
-    Segment,
     Span,
-    Typesetter,
-    as_table,
-    attribution,
-    count_seats,
-    legible_color,
-    numeric_columns,
-    quoted,
-    split_bar,
+    escape_markup,
+    quote_address,
 )
-from formateur.report.document.messages import phrase
-from formateur.report.document.sections import (
-    Chronology,
-    Comparison,
-    Fill,
-    Lead,
-    Obstacles,
-    Partners,
-    Passage,
-    Quotations,
-    RecordNote,
-    Routes,
-    SeatCount,
-    Section,
-    Table,
-)
+from formateur.report.document.messages import current_language, phrase
 
-INK, CLEAR = "currentColor", "transparent"
-STRIPES = f"repeating-linear-gradient({{}}deg,{INK} 0 {{}}px,{CLEAR} 0 {{}}px)"
-# A position is shown by its pattern, never by colour alone.
-PATTERNS: Mapping[Fill, str] = {
-    "for": INK,
-    "conditional": STRIPES.format(0, 3, 5),
-    "abstains": STRIPES.format(135, 4, 6),
-    "attends": f"linear-gradient({CLEAR} 50%,{INK} 0)",
-    "undeclared": f"radial-gradient({INK} 1px,{CLEAR} 1.4px) 0 0/5px 5px",
-    "others": STRIPES.format(90, 1, 4),
-    "against": f"color-mix(in srgb,{INK} 30%,{CLEAR})",
-    "boycotts": f"{STRIPES.format(45, 1, 6)},{STRIPES.format(135, 1, 6)}",
-    "vacant": f"linear-gradient({CLEAR} 95%,{INK} 0)",
+EXTRAS = {
+    "Comment": f"border-left:3px solid {GREEN};padding-left:10px",
+    "Quote": "padding-left:18pt",
+    "Legend": "break-after:page",
 }
-GREY = "#858b94"
-SMALL = "font-size:.875em"
-CELL = "padding:.2em .8em .2em 0;vertical-align:top;background:none;text-align:"
-UNBROKEN = "left;white-space:nowrap"
+TABLE = "border-collapse:collapse;print-color-adjust:exact"
+STACKED_FROM = 4  # columns; on a phone each row of such a table becomes a list
+# What inline styles cannot say. A mail program that drops it still shows everything.
+STYLE_SHEET = f"""
+@page{{size:A4;margin:{MARGIN_MM}mm;@bottom-right{{content:counter(page);font:8.5pt sans-serif}}}}
+@media print{{body{{margin:0!important}}tr{{break-inside:avoid}}div{{overflow:visible!important}}}}
+@media screen{{main{{zoom:1.15}}}}
+@media screen and (max-width:560px){{
+.stacked thead,.stacked td:empty,.names{{display:none}}
+.stacked,.stacked tbody,.stacked tr,.stacked td{{display:block;width:auto!important}}
+.stacked tr{{border-top:1px solid {RULE};padding:4px 0}}
+.stacked td{{border:0!important;padding:1px 0!important;text-align:left!important}}
+.stacked td:first-child{{font-weight:bold}}
+.stacked td+td[data-head]{{padding-left:32%!important;min-height:1.3em}}
+.stacked td+td[data-head]::before{{content:attr(data-head);color:{SOFT};float:left;width:45%;
+margin-left:-47%}}
+.stacked td::after{{content:"";display:block;clear:left}}
+}}"""
 
 
 def render_html(report: Printable) -> str:
-    """Return a whole report as one element."""
-    typesetter, blocks = Typesetter(report), [_tag("p", escape(report.title), SMALL)]
-    blocks += [_section(section, typesetter) for section in report.sections]
-    if sources := [_tag("li", _inline(source)) for source in typesetter.sources()]:
-        blocks += [_tag("h3", escape(phrase("layout-sources"))), _tag("ol", sources, SMALL)]
-    return _tag("article", "\n".join(blocks), "max-width:48em;line-height:1.45")
+    """Return a report as one element. Its greys are mixed from the text's, for any ground."""
+    soft, rule = (f"color-mix(in srgb,currentColor {part}%,transparent)" for part in (75, 20))
+    writer = HtmlWriter(looks_under(report.title), soft, rule, headings=("p", "h3"))
+    return _tag("article", writer.body(flatten(report)), "max-width:48em;line-height:1.45")
 
 
-def _section(section: Section, typesetter: Typesetter) -> str:
-    match section:
-        case Lead():
-            content = _paragraph(typesetter.lead(section))
-        case RecordNote():
-            content = _paragraph(typesetter.record_note(section), SMALL)
-        case Comparison():
-            members = max(section.before.members, section.after.members)
-            content = "".join(
-                _tag("h3", escape(count.title)) + _seats(count, typesetter, members)
-                for count in (section.before, section.after)
-            )
-        case _:
-            content = "".join(_body(section, typesetter))
-            if content and section.title:
-                content = _tag("h3", escape(section.title)) + content
-    return content and f'<section class="report-{section.type}">{content}</section>'
+def render_html_document(report: Printable) -> str:
+    """Return a report as a file that needs no other, and prints on A4."""
+    credit = Paragraph("Small", [Span(phrase("layout-made-with", version=version_note()))])
+    writer = HtmlWriter(looks_under(report.title), SOFT, RULE, headings=("h1", "h2"))
+    body = writer.body([*flatten(report), credit])
+    font = "font-family:Calibri,Carlito,Arial,sans-serif;line-height:1.25;overflow-wrap:break-word"
+    # Mail programs keep neither the body's style nor elements that are new in HTML 5.
+    text = _tag("div", body, f"max-width:720px;margin:auto;background:{WHITE};color:{INK};{font}")
+    return (
+        f'<!doctype html>\n<html lang="{current_language()}"><head><meta charset="utf-8">'
+        '<meta name="viewport" content="width=device-width,initial-scale=1">'
+        f"<title>{escape_markup(report.title)}</title><style>{STYLE_SHEET}</style></head>\n"
+        f'<body style="margin:16px;background:{WHITE}"><main>{text}</main></body></html>\n'
+    )
 
 
-def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
-    paragraph = typesetter.paragraph
-    match section:
-        case SeatCount():
-            yield _seats(section, typesetter, section.members)
-        case Routes():
-            yield from _body(as_table(section), typesetter)
-            yield _paragraph(paragraph(section.otherwise))
-        case Partners():
-            yield _paragraph(paragraph(section.sentences))
-            yield from _body(as_table(section), typesetter)
-        case Obstacles():
-            yield from _body(as_table(section), typesetter)
-        case Chronology() if section.lines:
-            yield _table(
-                _row_head(escape(line.when)) + _cell(_inline(typesetter.dated_line(line)))
-                for line in section.lines
-            )
-        case Passage(is_list=True):
-            yield _list("ul", [_inline(paragraph([sentence])) for sentence in section.sentences])
-        case Passage():
-            yield _paragraph(paragraph(section.sentences))
-        case Quotations():
-            yield _paragraph(paragraph(section.sentences))
-            for item in section.quotations:
-                yield _tag("blockquote", f"{escape(quoted(item))} ({_inline(attribution(item))})")
-        case Table() if section.columns and section.rows:
-            yield _data_table(section, typesetter)
+@dataclass(frozen=True)
+class HtmlWriter:
+    """Writes blocks, with a ``soft`` colour for lesser text and one for a table's ``rule``.
+
+    ``headings`` are the elements for the title, and for a section's.
+    """
+
+    looks: Mapping[str, Look]
+    soft: str
+    rule: str
+    headings: tuple[str, str]
+
+    def body(self, blocks: Iterable[Block]) -> Iterator[str]:
+        """Yield the elements of all blocks."""
+        for is_list, neighbours in groupby(blocks, _is_bullet):
+            elements = "".join(self._block(block) + "\n" for block in neighbours)
+            yield _tag("ul", elements, "margin:0 0 5pt;padding-left:16pt") if is_list else elements
+
+    def _block(self, block: Block) -> str:
+        if isinstance(block, Grid):
+            return self._grid(block)
+        if isinstance(block, BarDrawing):
+            return _bar(block)
+        title, heading = self.headings
+        names = {"Title": title, "Heading 1": heading, "List Bullet": "li", "Quote": "blockquote"}
+        return _tag(names.get(block.style, "p"), self._inline(block.spans), self._css(block.style))
+
+    def _css(self, style: str) -> str:
+        look = self.looks[style]
+        rules = [f"font-size:{look.size}pt;margin:{look.before}pt 0 {look.after}pt"]
+        if look.color != INK:
+            rules.append(f"color:{self.soft if look.color == SOFT else look.color}")
+        if look.is_bold:
+            rules.append("font-weight:bold")
+        if look.stays_with_next:
+            rules.append("break-after:avoid")
+        if style in EXTRAS:
+            rules.append(EXTRAS[style])
+        return ";".join(rules)
+
+    def _inline(self, spans: Iterable[Span]) -> str:
+        return "".join(map(self._span, spans))
+
+    def _span(self, span: Span) -> str:
+        if span == LINE_BREAK:
+            return "<br>"
+        text = escape_markup(span.text)
+        if span.url:
+            address = f'href="{escape_markup(quote_address(span.url))}" rel="noreferrer"'
+            underline = ";text-decoration:none" if span.style == "mark" else ""
+            text = _tag("a", text, f"color:inherit{underline}", address)
+        match span.style:
+            case "bold":
+                return _tag("strong", text)
+            case "mark":
+                return _tag("sup", text, f"color:{self.soft};font-size:70%;line-height:0")
+            case "dim":
+                return _tag("span", text, f"color:{self.soft}")
+        return _tag("span", text, f"color:{span.color}") if span.color else text
+
+    def _grid(self, grid: Grid) -> str:
+        styles = self._column_styles(grid)
+        heads = []
+        for head, style in zip(grid.heads, styles, strict=False):  # bars have no head
+            heads.append(_tag("th", escape_markup(head), style, 'scope="col"'))
+        is_stacked = len(grid.heads) >= STACKED_FROM
+        rows = []
+        for number, row in enumerate(grid.rows):
+            cells = []
+            for index, spans in enumerate(row):
+                head = f'data-head="{escape_markup(grid.heads[index])}"' if is_stacked else ""
+                cells.append(_tag("td", self._inline(spans), styles[index], head))
+            if grid.bars:
+                cells.append(_tag("td", _share(*grid.bars[number]), styles[-1]))
+            rows.append(_tag("tr", cells))
+        content = _tag("thead", _tag("tr", heads)) if heads else ""
+        style = f"{TABLE};width:{sum(grid.widths):.0%};font-size:{LOOKS['Table Text'].size}pt"
+        attributes = 'class="stacked"' if is_stacked else ""
+        table = _tag("table", content + _tag("tbody", rows), style, attributes)
+        return _tag("div", table, "overflow-x:auto;margin-bottom:6pt", 'tabindex="0"')
+
+    def _column_styles(self, grid: Grid) -> list[str]:
+        styles = []
+        for width, is_number in zip(grid.widths, [*grid.is_numeric, False], strict=False):
+            size = f"width:{width / sum(grid.widths):.1%};padding:3px 7px 3px 0"
+            alignment = f"vertical-align:top;text-align:{'right' if is_number else 'left'}"
+            styles.append(f"{size};{alignment};border-bottom:1px solid {self.rule}")
+        return styles
+
+
+def _is_bullet(block: Block) -> bool:
+    return isinstance(block, Paragraph) and block.style == "List Bullet"
 
 
 def _tag(name: str, content: Iterable[str], style: str = "", attributes: str = "") -> str:
@@ -120,97 +178,37 @@ def _tag(name: str, content: Iterable[str], style: str = "", attributes: str = "
     return f"<{opening}>{''.join(content)}</{name}>"
 
 
-def _inline(spans: Iterable[Span]) -> str:
-    pieces = []
-    for span in spans:
-        text = escape(span.text)
-        if span.url:
-            text = _tag("a", text, attributes=f'href="{escape(span.url)}" rel="noreferrer"')
-        name = {"bold": "strong", "mark": "small"}.get(span.style)
-        pieces.append(_tag(name, text) if name else text)
-    return "".join(pieces)
-
-
-def _paragraph(spans: list[Span], style: str = "") -> str:
-    return _tag("p", _inline(spans), style) if spans else ""
-
-
-def _list(name: str, items: list[str]) -> str:
-    return _tag(name, (_tag("li", item) for item in items)) if items else ""
-
-
-def _table(rows: Iterable[str]) -> str:
-    return _tag("table", (_tag("tr", row) for row in rows), "border-collapse:collapse;margin:0")
-
-
-def _cell(content: str, align: str = "left") -> str:
-    return _tag("td", content, CELL + align)
-
-
-def _row_head(content: str) -> str:
-    return _tag("th", content, f"{CELL}{UNBROKEN};font-weight:normal", 'scope="row"')
-
-
-def _data_table(table: Table, typesetter: Typesetter) -> str:
-    cells = typesetter.cells(table)
-    aligns = [
-        "right;white-space:nowrap" if is_number else "left" for is_number in numeric_columns(cells)
-    ]
-    heads = zip(table.columns.values(), aligns, strict=True)
-    rows = ["".join(_tag("th", escape(head), CELL + align, 'scope="col"') for head, align in heads)]
-    for row, values in zip(cells, table.rows, strict=True):
-        contents = [*map(escape, row)]
-        contents[-1] += _table_bar(values[table.bar], values.get("color")) if table.bar else ""
-        rows.append("".join(map(_cell, contents, aligns, strict=True)))
-    return _tag("div", _table(rows), "overflow-x:auto", 'tabindex="0"')
-
-
-def _table_bar(share: float, color: str | None) -> str:
+def _share(length: float, color: str) -> str:
     """Draw a share beside its number, which says the same to those who do not see it."""
-    fill = f"height:100%;width:{share:.1%};background:{legible_color(color) or GREY}"
-    track = "display:inline-block;width:min(10em,12vw);height:.8em;margin-left:.6em;background:"
-    bar = _tag("span", "", f"display:block;{fill};print-color-adjust:exact")
-    return _tag("span", bar, f"{track}color-mix(in srgb,{INK} 10%,{CLEAR})", 'aria-hidden="true"')
+    return _tag("div", "", f"width:{length:.1%};border-top:11px solid {color};margin-top:2px")
 
 
-def _seats(count: SeatCount, typesetter: Typesetter, scale: int) -> str:
-    swatch = "display:inline-block;width:1em;height:1em;margin-right:.4em;vertical-align:-.15em"
-    rows = (
-        _row_head(_tag("span", "", f"{swatch};background:{PATTERNS[row.fill]}") + escape(row.label))
-        + _cell(str(row.seats), "right")
-        + _cell(_inline(typesetter.parties(row)))
-        for row in count.rows
-    )
-    notes = _paragraph(typesetter.paragraph(count.notes), SMALL)
-    return _bar(count, scale) + _table(rows) + notes
+def _bar(bar: BarDrawing) -> str:
+    """Return a ``bar`` under the label of its line, as two tables with the same division."""
+    total, line = sum(bar.widths), "2px solid" if bar.label else "0"
+    cells = []
+    for number, cell in enumerate(bar.before + bar.after, 1):
+        edge = line if number == len(bar.before) else f"1px solid {WHITE}"
+        name = _tag("span", escape_markup(cell.name), f"color:{cell.ink}", 'class="names"')
+        box = f"width:{cell.width / total:.2%};height:20px;padding:0;border-right:{edge}"
+        text = "text-align:center;white-space:nowrap;overflow:hidden"
+        cells.append(_tag("td", name, f"{box};background:{cell.color};{text}"))
+    tables = [_bar_table(_label_cells(bar))] if bar.label else []
+    attributes = f'role="img" aria-label="{escape_markup(bar.description)}"'
+    style = f"width:{total:.1%};break-inside:avoid;break-after:avoid"
+    return _tag("div", [*tables, _bar_table(cells)], style, attributes)
 
 
-def _bar(count: SeatCount, scale: int | None = None) -> str:
-    """Return a bar with its threshold; the full width is ``scale`` seats, or the chamber."""
-    before, after = split_bar(count)
-    halves = [(half, count_seats(half)) for half in (before, after)]
-    bar = [
-        _tag("div", map(_segment, half), f"display:flex;flex:{seats} 1 0") for half, seats in halves
+def _label_cells(bar: BarDrawing) -> list[str]:
+    label = _tag("strong", escape_markup(bar.label), "padding:0 4px")
+    before, after = (label, "") if bar.is_label_before else ("", label)
+    share = bar.widths[0] / sum(bar.widths)
+    return [
+        _tag("td", before, f"width:{share:.2%};padding:0;text-align:right;border-right:2px solid"),
+        _tag("td", after, "padding:0;text-align:left"),
     ]
-    summary, label = [f"{row.label} {row.seats}" for row in count.rows], ""
-    if count.threshold:
-        bar.insert(1, _tag("div", "", f"flex:0 0 2px;margin:-5px 1px -3px;background:{INK}"))
-        share = 100 * halves[0][1] / max(count.members, 1)
-        side, margin = ("left", share) if share < 60 else ("right", 100 - share)
-        style = f"{SMALL};margin:0 0 5px;margin-{side}:{margin:.1f}%;text-align:{side}"
-        label = _tag("div", escape(count.threshold.label), style)
-        summary.append(count.threshold.label)
-    width = 100 * count.members / max(scale or count.members, 1)
-    attributes = f'role="img" aria-label="{escape("; ".join(summary))}"'
-    drawing = label + _tag("div", bar, "display:flex;height:1.5em")
-    return _tag("div", drawing, f"width:{width:.1f}%;margin:.4em 0 .7em", attributes)
 
 
-def _segment(segment: Segment) -> str:
-    """Draw a segment wide enough to be seen, so that one missing seat shows before the line."""
-    style = f"background:{PATTERNS[segment.fill]};print-color-adjust:exact"
-    parties = (
-        _tag("div", "", f"flex:{len(list(seats))} 1 0;color:{color or GREY};{style}")
-        for color, seats in groupby(segment.colors)
-    )
-    return _tag("div", parties, f"display:flex;flex:{len(segment.colors)} 1 0;min-width:4px")
+def _bar_table(cells: Sequence[str]) -> str:
+    style = f"{TABLE};width:100%;margin:0;table-layout:fixed;font-size:{LOOKS['Bar Text'].size}pt"
+    return _tag("table", _tag("tr", cells), style, 'role="presentation"')

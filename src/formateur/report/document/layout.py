@@ -4,12 +4,16 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from html import escape
 from itertools import accumulate
 from typing import Literal, NamedTuple, Protocol
+from urllib.parse import quote
 
 from formateur.report.document.evidence import Citation, footnotes_of, own_sources
 from formateur.report.document.messages import format_day, format_month, phrase
 from formateur.report.document.sections import (
+    NOT_CALLED_ROW,
+    Chronology,
     DatedLine,
     Fill,
     Lead,
@@ -17,6 +21,7 @@ from formateur.report.document.sections import (
     Obstacles,
     Partners,
     PartySeats,
+    Passage,
     Quotation,
     RecordNote,
     Routes,
@@ -48,6 +53,12 @@ NUMBER = re.compile(r"[-+−]?[\d,.]*(–[\d,.]+)?( ?%)?|\w+ \d+%")
 # The luminances that have a contrast of 3:1 with both white and dark grey (WCAG 2.2, 1.4.11).
 DARKEST, LIGHTEST = 0.15, 0.29
 GAMMA = 2.2
+# Control characters and bidirectional overrides, with which a name could rewrite the screen; and
+# what is no character at all, which neither UTF-8 nor XML can hold.
+CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]")
+# The topics of what a briefing has under a country's name.
+RUN_IN_TOPICS = ("comment", "limits")  # their titles open their first paragraph
+SUBSECTION_TOPICS = ("changes", "corrections")
 
 
 class Span(NamedTuple):
@@ -59,6 +70,37 @@ class Span(NamedTuple):
     url: str | None = None
 
 
+LINE_BREAK = Span("\n", "dim")
+
+
+def two_lines(text: str) -> list[Span]:
+    """Return a cell or a date, in which what follows a line break is secondary."""
+    first, _, rest = text.partition("\n")
+    if first and rest:
+        return [Span(first), LINE_BREAK, Span(rest, "dim")]
+    return [Span(rest, "dim")] if rest else [Span(first)]
+
+
+def plain_text(spans: Iterable[Span]) -> str:
+    """Return the text of some spans."""
+    return "".join(span.text for span in spans)
+
+
+def without_controls(text: str) -> str:
+    """Return a text with a space in place of each control character."""
+    return CONTROL.sub(" ", text)
+
+
+def escape_markup(text: str) -> str:
+    """Escape a text so that HTML and XML show it literally."""
+    return escape(without_controls(text))
+
+
+def quote_address(url: str) -> str:
+    """Return a web address without characters that could end a link, or break its file."""
+    return quote(url, safe=":/?#@!$&=+,;%", errors="replace")
+
+
 def join_spans(groups: Iterable[Iterable[Span]], separator: str = " ") -> list[Span]:
     """Put a separator between groups of spans."""
     return [span for group in groups for span in (Span(separator), *group)][1:]
@@ -66,6 +108,10 @@ def join_spans(groups: Iterable[Iterable[Span]], separator: str = " ") -> list[S
 
 class Printable(Protocol):
     """What a renderer reads of a `Report`."""
+
+    @property
+    def kind(self) -> str:
+        """The question that it answers."""
 
     @property
     def title(self) -> str:
@@ -150,14 +196,16 @@ class Typesetter:
     def _listed(self) -> list[Citation]:
         return self.footnoted if self.report.lists_sources else []
 
+    @cached_property
+    def _marks(self) -> dict[str, Span]:
+        marks = {}
+        for number, source in enumerate(self._listed, 1):
+            marks[source.id] = Span(f"[{number}]", "mark", url=web_address(source.url))
+        return marks
+
     def marks(self, sources: Sequence[str]) -> list[Span]:
         """Return the footnote marks for some sources in their order, such as ``[4][1]``."""
-        listed = {
-            source.id: Span(f"[{number}]", "mark", url=web_address(source.url))
-            for number, source in enumerate(self._listed, 1)
-            if source.id in sources
-        }
-        marks = [listed[name] for name in sources if name in listed]
+        marks = [self._marks[name] for name in sources if name in self._marks]
         return [Span(NO_BREAK), *marks] if marks else []
 
     def paragraph(self, sentences: Iterable[Sentence]) -> list[Span]:
@@ -171,6 +219,35 @@ class Typesetter:
         """Return the opening paragraph, its first sentence in bold."""
         spans = self.paragraph(lead.sentences)
         return [span._replace(style="bold") for span in spans[:1]] + spans[1:]
+
+    @property
+    def is_briefing(self) -> bool:
+        """True for the one kind of report that has sections within sections."""
+        return self.report.kind == "briefing"
+
+    def is_subsection(self, section: Section) -> bool:
+        """True for a titled part of what a briefing says on one country."""
+        if isinstance(section, Chronology):
+            return self.is_briefing and section.topic in SUBSECTION_TOPICS
+        return self.is_briefing and isinstance(section, SeatCount)
+
+    def _is_run_in(self, section: Section) -> bool:
+        return self.is_briefing and isinstance(section, Passage) and section.topic in RUN_IN_TOPICS
+
+    def heading(self, section: Section) -> str:
+        """Return the title that stands above a section; empty if there is none."""
+        return "" if self._is_run_in(section) else getattr(section, "title", "")
+
+    def passage(self, passage: Passage) -> list[list[Span]]:
+        """Return the paragraphs of a passage: one, but for a list and for an author's comment."""
+        if passage.is_list or passage.topic == "comment":
+            paragraphs = [self.paragraph([sentence]) for sentence in passage.sentences]
+        else:
+            paragraphs = [self.paragraph(passage.sentences)] if passage.sentences else []
+        if paragraphs and passage.title and self._is_run_in(passage):
+            title = Span(phrase("layout-run-in", title=passage.title), "bold")
+            paragraphs[0] = [title, Span(" "), *paragraphs[0]]
+        return paragraphs
 
     def dated_line(self, line: DatedLine) -> list[Span]:
         """Return what a dated line says, after its place if it has one."""
@@ -189,20 +266,25 @@ class Typesetter:
 
     def cells(self, table: Table) -> list[list[str]]:
         """Return the rows of a table as text, without the heads of its columns."""
+        return [list(map(plain_text, row)) for row in self.styled_cells(table)]
+
+    def styled_cells(self, table: Table) -> list[list[list[Span]]]:
+        """Return the same rows as `cells`, with the spans of each cell."""
         rows = table.display_rows or table.rows
         return [list(map(self._cell, map(row.get, table.columns))) for row in rows]
 
-    def _cell(self, value: object) -> str:
+    def _cell(self, value: object) -> list[Span]:
         match value:
             case Sentence():
-                return "".join(span.text for span in self.paragraph([value]))
+                text, *marks = self.paragraph([value])
+                return [*two_lines(text.text), *marks]
             case (*_, Sentence()):  # perhaps with labels among them
-                return " ".join(map(self._cell, value))
+                return join_spans(map(self._cell, value))
             case bool():
-                return phrase("layout-flag", value=value)
+                return [Span(phrase("layout-flag", value=value))]
             case list() | tuple():
-                return ", ".join(map(str, value))
-        return "" if value is None else str(value)
+                return [Span(", ".join(map(str, value)))]
+        return [] if value is None else two_lines(str(value))
 
     def record_note(self, note: RecordNote) -> list[Span]:
         """Return the note on the record, with the publishers unless the sources are listed."""
@@ -346,16 +428,20 @@ class Segment(NamedTuple):
     colors: Sequence[str | None]
 
 
-def split_bar(count: SeatCount) -> tuple[list[Segment], list[Segment]]:
-    """Return the segments before the threshold's line and after it; without one, all are before."""
-    segments = [Segment(row.fill, _seat_colors(row)) for row in count.rows]
-    vacant = Segment("vacant", [None] * (count.members - sum(row.seats for row in count.rows)))
-    line, position = count.line_position, len(segments)
+def rows_of_bar(count: SeatCount) -> list[SeatRow]:
+    """Return the rows of a count from left to right, with one for the seats that none has."""
+    empty_seats = max(count.members - sum(row.seats for row in count.rows), 0)
+    rows = [*count.rows, SeatRow("others", "", empty_seats, key=NOT_CALLED_ROW)]
     if count.threshold and count.threshold.counts == "against":
         # Nothing may stand between the votes against and the end from which they are counted.
-        segments.sort(key=lambda segment: segment.fill == "against")
-        position -= sum(segment.fill == "against" for segment in segments)
-    segments.insert(position, vacant)
+        rows.sort(key=lambda row: row.fill == "against")
+    return rows
+
+
+def split_bar(count: SeatCount) -> tuple[list[Segment], list[Segment]]:
+    """Return the segments before the threshold's line and after it; without one, all are before."""
+    segments = [Segment(row.fill, _seat_colors(row)) for row in rows_of_bar(count)]
+    line = count.line_position
     before, after = [], []
     for fill, colors in segments:
         before.append(Segment(fill, colors[: max(line, 0)]))

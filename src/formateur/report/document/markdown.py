@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from urllib.parse import quote
 
 from formateur.record.catalog.library import version_note
 from formateur.report.document.layout import (
@@ -14,8 +13,10 @@ from formateur.report.document.layout import (
     as_table,
     attribution,
     numeric_columns,
+    quote_address,
     quoted,
     table_bars,
+    without_controls,
 )
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import (
@@ -32,7 +33,7 @@ from formateur.report.document.sections import (
     Section,
     Table,
 )
-from formateur.report.document.terminal import CONTROL, TextLayout, write_plain
+from formateur.report.document.terminal import TextLayout, write_plain
 
 SPECIAL = re.compile(r"([\\`*_{}\[\]#|~])")
 BAR_WIDTH = 72
@@ -53,7 +54,7 @@ def escape_markdown(text: str) -> str:
     """Escape text so that Markdown shows it literally, on one line."""
     # Entities, because not every dialect of Markdown lets a backslash escape HTML.
     text = re.sub(r"&(?=#?\w+;)", "&amp;", text).replace("<", "&lt;").replace(">", "&gt;")
-    return SPECIAL.sub(r"\\\1", CONTROL.sub(" ", text)).replace(NO_BREAK, " ")
+    return SPECIAL.sub(r"\\\1", without_controls(text)).replace(NO_BREAK, " ")
 
 
 def _inline(spans: Iterable[Span]) -> str:
@@ -61,13 +62,19 @@ def _inline(spans: Iterable[Span]) -> str:
     for span in spans:
         text = escape_markdown(span.text)
         if span.url:
-            text = f"[{text}]({quote(span.url, safe=':/?#@!$&=+,;%')})"
+            text = f"[{text}]({quote_address(span.url)})"
         pieces.append(f"**{text}**" if span.style == "bold" else text)
     return "".join(pieces)
 
 
-def _heading(title: str) -> str:
-    return title and f"## {escape_markdown(title)}"
+def _heading(title: str, level: int = 2) -> str:
+    return title and f"{'#' * level} {escape_markdown(title)}"
+
+
+def _on_one_line(text: str) -> str:
+    """Return a cell or a date with its secondary line in brackets: Markdown's have only one."""
+    first, _, rest = text.partition("\n")
+    return f"{first} ({rest})" if rest else first
 
 
 def _section(section: Section, typesetter: Typesetter) -> list[str]:
@@ -79,7 +86,8 @@ def _section(section: Section, typesetter: Typesetter) -> list[str]:
         case Comparison():
             return _section(section.before, typesetter) + _section(section.after, typesetter)
     body = [block for block in _body(section, typesetter) if block]
-    return [_heading(section.title), *body] if body else []
+    level = 3 if typesetter.is_subsection(section) else 2
+    return [_heading(typesetter.heading(section), level), *body] if body else []
 
 
 def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
@@ -97,13 +105,13 @@ def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
             yield from _body(as_table(section), typesetter)
         case Chronology():
             yield _bullets(
-                [Span(f"{line.when} – " if line.when else ""), *typesetter.dated_line(line)]
+                [Span(line.when and f"{_on_one_line(line.when)} – "), *typesetter.dated_line(line)]
                 for line in section.lines
             )
         case Passage(is_list=True):
-            yield _bullets(paragraph([sentence]) for sentence in section.sentences)
+            yield _bullets(typesetter.passage(section))
         case Passage():
-            yield _inline(paragraph(section.sentences))
+            yield from map(_inline, typesetter.passage(section))
         case Quotations():
             yield _inline(paragraph(section.sentences))
             for item in section.quotations:
@@ -111,7 +119,7 @@ def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
         case Table() if section.columns and section.rows:
             cells = typesetter.cells(section)
             heads, is_numeric = [*section.columns.values()], numeric_columns(cells)
-            rows = [list(map(escape_markdown, row)) for row in cells]
+            rows = [list(map(escape_markdown, map(_on_one_line, row))) for row in cells]
             if bars := table_bars(section):
                 heads, is_numeric = [*heads, ""], [*is_numeric, False]
                 rows = [[*row, bar.text] for row, bar in zip(rows, bars, strict=True)]

@@ -207,6 +207,12 @@ def _current_catalog() -> Catalog:
     return _catalog(os.environ.get("FORMATEUR_LANGUAGE") or ENGLISH)
 
 
+def current_language() -> str:
+    """Return the language of the messages as documents name it, such as ``de`` or ``en-GB``."""
+    tag = str(_current_catalog().locale).replace("_", "-")
+    return "en-GB" if tag == ENGLISH else tag  # or a spelling checker would mark "favour"
+
+
 def phrase(key: str, /, **arguments: Argument) -> str:
     """Return a message of the catalogue, filled in: a label, a title or part of a sentence.
 

@@ -1,12 +1,14 @@
-"""The report: an answer as typed sections, which text, Markdown, HTML and JSON all render."""
+"""The report: an answer as typed sections, which text, Word, HTML and JSON all render."""
 
 import datetime as dt
 import json
+import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, fields, is_dataclass, replace
+from pathlib import Path
 from typing import Any
 
-from formateur.errors import UnknownNameError, suggest
+from formateur.errors import FormateurError, UnknownNameError, suggest
 from formateur.record.catalog.library import RECORD_DATE, version_note
 from formateur.report.document.evidence import Citation, EvidenceItem
 from formateur.report.document.sections import (
@@ -19,6 +21,7 @@ from formateur.report.document.sections import (
     Section,
     Sentence,
     Table,
+    Tag,
     revise,
     sentences_in,
 )
@@ -39,14 +42,22 @@ UNPUBLISHED = (
     "names_sources",
     "_distribution",
 )
+FORMAT_OF_ENDING = {
+    ".docx": "docx",
+    ".html": "html",
+    ".md": "md",
+    ".txt": "text",
+    ".json": "json",
+    ".csv": "csv",
+}
 
 
 @dataclass(frozen=True)
 class Report:
     """The answer to one question.
 
-    It is an immutable list of typed sections. ``print`` shows it as text, a notebook as HTML, and
-    `render` gives every other format; all have the same numbers.
+    It is an immutable list of typed sections. ``print`` shows it as text, a notebook as HTML,
+    `render` gives other formats and `save` writes a file; all have the same numbers.
 
     Attributes
     ----------
@@ -238,13 +249,112 @@ class Report:
                 from formateur.report.document import terminal
 
                 return terminal.render_text(self.printed, width, color=color, ascii_bars=ascii_bars)
+            case "docx":
+                raise FormateurError(
+                    "a Word file is no text; use save('a.docx') or to_bytes('docx')"
+                )
         raise UnknownNameError("format", format, ("text", "md", "html", "json", "csv"))
+
+    def to_bytes(self, format: str) -> bytes:  # noqa: A002 - as the command line calls it
+        """Return the content of a file: ``docx``, ``html``, ``md``, ``text``, ``json`` or ``csv``.
+
+        Parameters
+        ----------
+        format
+            ``docx`` is Word, and ``html`` a whole document to mail or print. Those for readers
+            leave out the hints on what to type in a terminal. Text is in UTF-8.
+
+        Raises
+        ------
+        UnknownNameError
+            If there is no such format.
+
+        Examples
+        --------
+        >>> Report("brief", "Utopia").to_bytes("html")[:15]
+        b'<!doctype html>'
+        """
+        match format:
+            case "docx":
+                from formateur.report.document import word
+
+                return word.render_word(self._without_hints())
+            case "html":
+                from formateur.report.document import html
+
+                return html.render_html_document(self._without_hints()).encode()
+            case "md" | "text" | "txt":
+                return self._without_hints().render(format).encode()
+            case "json":
+                return self.render(format).encode(errors="replace")
+            case "csv":
+                # Without a byte-order mark, Excel on Windows reads it in the local code page.
+                return self.to_csv().encode("utf-8-sig", errors="replace")
+        raise UnknownNameError("format", format, FORMAT_OF_ENDING.values())
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write the report to a file, as `to_bytes` gives it: completely, or not at all.
+
+        Parameters
+        ----------
+        path
+            Its ending chooses the format: ``.docx``, ``.html``, ``.md``, ``.txt``, ``.json`` or
+            ``.csv``. A file that is there already is replaced.
+
+        Raises
+        ------
+        FormateurError
+            If the ending is another, or the folder does not exist.
+        OSError
+            If the file cannot be written.
+
+        Examples
+        --------
+        >>> import tempfile
+        >>> with tempfile.TemporaryDirectory() as folder:
+        ...     Report("brief", "Utopia").save(f"{folder}/note.docx")
+        """
+        from formateur.storage.formats import atomic_write
+
+        file = Path(path)
+        atomic_write.save(file, self.to_bytes(format_of_file(file)))
+
+    def _without_hints(self) -> Report:
+        """Return what is `printed`, for a reader who has the document but not the program."""
+        printed = self.printed
+        kept = revise(printed.sections, lambda part: None if _is_hint(part) else part)
+        return replace(printed, sections=kept)
 
     def __str__(self) -> str:
         return self.render()
 
     def _repr_html_(self) -> str:
         return self.render("html")
+
+
+def format_of_file(path: Path) -> str:
+    """Return the format that a file's ending stands for.
+
+    Raises
+    ------
+    FormateurError
+        If it stands for none.
+    """
+    ending = path.suffix.lower()
+    if ending == ".pdf":
+        raise FormateurError(
+            f"{path}: for a PDF, write {path.stem}.html, open it in a browser and print it"
+        )
+    if ending not in FORMAT_OF_ENDING:
+        raise FormateurError(
+            f"{path}: the ending of a file chooses its format; "
+            "write .docx for Word, or .html, .md, .txt, .json or .csv"
+        )
+    return FORMAT_OF_ENDING[ending]
+
+
+def _is_hint(part: object) -> bool:
+    return isinstance(part, Sentence) and part.tag is Tag.COMMAND
 
 
 def plain_data(value: Any, places: dict[EvidenceItem, int] | None = None) -> Any:

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from itertools import groupby, zip_longest
 
 from formateur.report.document.layout import (
+    CONTROL,
     GLYPHS,
     NO_BREAK,
     TABLE_BAR,
@@ -43,8 +44,6 @@ FEWEST_COLUMNS = 4  # of a table that has lost some; with fewer, each row is a p
 GAP = "  "
 LONG_COMPOUND = re.compile(r"(?<=[^\W\d]{3})[-–](?=[^\W\d]{3})")  # Baden-Württemberg
 ASCII = str.maketrans("█▒▓▄·░×▼†‡", "#%=~.-xv^!")
-# Control characters and bidirectional overrides, with which a name could rewrite the screen.
-CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
 
 
 def render_text(
@@ -154,7 +153,14 @@ class TextLayout:
             case Comparison():
                 return list(self._comparison(section))
         body = list(self._body(section))
-        return self._title(section.title) + body if body else []
+        return self._heading(section) + body if body else []
+
+    def _heading(self, section: Section) -> list[Line]:
+        """Return the title of a section; in a briefing it is ruled, since it has subsections."""
+        lines = self._title(self.typesetter.heading(section))
+        if lines and self.typesetter.is_briefing and not self.typesetter.is_subsection(section):
+            lines.append([Span("-" * _length(lines[0]), "dim")])
+        return lines
 
     def _title(self, title: str) -> list[Line]:
         return self.wrap([Span(title, "bold")])
@@ -172,11 +178,11 @@ class TextLayout:
                 yield from self._body(as_table(section))
             case Chronology():
                 yield from self._chronology(section)
-            case Passage(is_list=True):
-                for sentence in section.sentences:
-                    yield from self.wrap(paragraph([sentence]), "- ")
             case Passage():
-                yield from self.wrap(paragraph(section.sentences))
+                for number, spans in enumerate(self.typesetter.passage(section)):
+                    if number and not section.is_list:
+                        yield []
+                    yield from self.wrap(spans, "- " if section.is_list else "")
             case Quotations():
                 yield from self.wrap(paragraph(section.sentences))
                 for item in section.quotations:
@@ -222,13 +228,18 @@ class TextLayout:
         yield from self._key(after)
 
     def _chronology(self, section: Chronology) -> Iterator[Line]:
-        width, previous = max((_measure(line.when) for line in section.lines), default=0), None
-        for line in section.lines:
+        days = [line.when.partition("\n")[0] for line in section.lines]
+        width, previous = max(map(_measure, days), default=0), None
+        bullet = "- " if self.typesetter.is_briefing else ""
+        for day, line in zip(days, section.lines, strict=True):
             has_room = self.width - width - len(GAP) >= NARROWEST
-            is_repeated = line.when == previous and has_room and not line.place
-            label = ("" if is_repeated else line.when).rjust(width) + GAP
-            yield from self.wrap(self.typesetter.dated_line(line), label if width else "")
-            previous = line.when
+            is_repeated = day == previous and has_room and not line.place
+            label = ("" if is_repeated else day).rjust(width) + GAP
+            spans = self.typesetter.dated_line(line)
+            if remark := line.when.removeprefix(day).strip():
+                spans = [Span(f"({remark}) ", "dim"), *spans]
+            yield from self.wrap(spans, label if width else bullet)
+            previous = day
 
     def _table(self, table: Table) -> Iterator[Line]:
         heads, rows = list(table.columns.values()), self.typesetter.cells(table)
@@ -269,7 +280,8 @@ class TextLayout:
             others = []
             for index, text in enumerate(row):
                 if text and index not in kept:
-                    others.append(phrase("layout-cell", head=heads[index], value=text))
+                    value = text.replace("\n", ", ")
+                    others.append(phrase("layout-cell", head=heads[index], value=value))
             if others:
                 yield from self.wrap([Span("; ".join(others))], GAP)
 
@@ -298,7 +310,7 @@ def _breakable(text: str) -> str:
 
 def _column_widths(rows: Sequence[Sequence[str]], width: int) -> list[int] | None:
     """Narrow the widest columns until a table fits; None if its words alone are too wide."""
-    columns = list(zip(*rows, strict=True))
+    columns = ["\n".join(column).split("\n") for column in zip(*rows, strict=True)]
     widths = [max(map(_measure, column)) for column in columns]
     least = [
         max(map(_measure, _breakable(" ".join(column)).split(" ")), default=0) for column in columns
@@ -312,6 +324,8 @@ def _column_widths(rows: Sequence[Sequence[str]], width: int) -> list[int] | Non
 
 
 def _wrap_cell(text: str, width: int) -> list[str]:
+    if "\n" in text:
+        return [line for part in text.split("\n") for line in _wrap_cell(part, width)]
     if _measure(text) <= width:
         return [text]
     words = [_breakable(word) if _measure(word) > width else word for word in text.split(" ")]

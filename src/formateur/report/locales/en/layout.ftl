@@ -27,3 +27,6 @@ layout-column-position = Position
 layout-column-seats = Seats
 layout-column-parties = Parties
 layout-summarised = as summarised by { $name }
+layout-run-in = { $title }.
+layout-footer = { $title } · made with Formateur · page
+layout-made-with = Made with { $version }.
