@@ -82,6 +82,7 @@ steps:
     # Within three days after a first or a second mandate ended, however it ended. The 21 days run from this act.
     act: tells the Speaker that no possibility of forming a government is seen
     by: president
+    deadline: {lasts: 3 days, from: reached, late: nothing, cite: s. 9}
     cite: s. 9
     then: signatures
   signatures:
