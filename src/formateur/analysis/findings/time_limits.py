@@ -60,7 +60,7 @@ def time_limit(deadline: StartedDeadline, situation: Situation) -> TimeLimit:
     """Judge what missing a ``deadline`` would bring; for a mandate, what follows its lapse."""
     procedure, late = situation.procedure, deadline.late
     if deadline.mandate_step and situation.state.mandate:
-        context = _context(situation, situation.day)
+        context = context_on(situation, situation.day)
         after = engine.apply_missed_deadline(situation.state, context, deadline)
         if after.dissolution and not situation.state.dissolution:
             late = after.dissolution.end
@@ -248,7 +248,8 @@ def _may_have_started(rule: Deadline, situation: Situation) -> bool:
 # --- what the record implies without steps --------------------------------------------------------
 
 
-def _context(situation: Situation, day: date) -> Context:
+def context_on(situation: Situation, day: date) -> Context:
+    """Return what the state machine needs for a step on a ``day``, with the present seats."""
     chambers = {name: situation.chamber(name) for name in situation.procedure.chambers}
     return Context(day, situation.procedure, chambers)
 
@@ -270,7 +271,7 @@ def _implied_state(situation: Situation) -> State:
 def _after_election(situation: Situation, day: date) -> State:
     state = situation.state
     if situation.are_steps_unknown and not state.completed:
-        state = engine.apply_election(state, _context(situation, day))
+        state = engine.apply_election(state, context_on(situation, day))
         # Whether an office beside the government is to be filled anew, the record does not say.
         track = state.government_track(situation.procedure)
         state = replace(state, tracks=(track,) if track else ())
@@ -291,13 +292,15 @@ def _after_fall(situation: Situation, fall: Entry) -> State:
         return state
     if (fall.day - (situation.government.since or date.min)).days <= INVESTITURE_DAYS:
         return state  # it may be a failed attempt, after which other periods run
-    state = engine.resume_government(state, _context(situation, fall.day), fall.day)  # as it was
+    state = engine.resume_government(state, context_on(situation, fall.day), fall.day)  # as it was
     for vote in situation.votes:
         is_recent = 0 <= (fall.day - vote.day).days <= INVESTITURE_DAYS
         if is_recent and vote.is_defeat and not (vote.ballot or vote.matter or vote.annulled):
-            state = after_defeat(state, _context(situation, vote.day), vote.purpose) or state
+            state = after_defeat(state, context_on(situation, vote.day), vote.purpose) or state
     if fall.what.fate is Fate.RESIGNED and not fall.event.observed:
-        return engine.apply_vacancy(state, _context(situation, fall.day), procedure.leading_office)
+        return engine.apply_vacancy(
+            state, context_on(situation, fall.day), procedure.leading_office
+        )
     return state
 
 
@@ -308,7 +311,7 @@ def _after_oath(situation: Situation, vote: str, day: date) -> State:
     # What the nominee does between the two, such as asking for the vote, is still to come.
     acts = [name for name in path[: path.index(vote)] if procedure.steps[name].by != "nominee"]
     state = State(formation_start=day).mark_completed(acts[-1], day)
-    return enter(state, _context(situation, day), path[path.index(acts[-1]) + 1])
+    return enter(state, context_on(situation, day), path[path.index(acts[-1]) + 1])
 
 
 # --- lateness -------------------------------------------------------------------------------------

@@ -194,3 +194,31 @@ next-pressure = { $envoy } of { $patron } { $is_reported ->
        *[other] {" "}in { $place }
     }
 }{ common-on-date }.
+
+## The outer legal limits of a formation. They are projected, so each says on what condition.
+
+next-roughly = { $third ->
+    [0] early { $month }
+    [1] mid-{ $month }
+   *[2] late { $month }
+}
+next-limit-extension = With the longest extension, { $who ->
+    [none] the
+   *[other] { POSSESSIVE($who) }
+} mandate would end on { $date }.
+next-limits = If no government is formed and every deadline runs out, { $dissolution ->
+    [none] an election follows by about { $election }; it can come sooner.
+   *[other] parliament is dissolved by about { $dissolution }{ $election ->
+        [none] ; that can come sooner.
+       *[other] , and an election follows by about { $election }; either can come sooner.
+    }
+}
+next-limit-line = { $kind ->
+    [extension] { $who ->
+        [none] The
+       *[other] { whose-start }
+    } mandate expires, if it is extended in full (projected).
+    [dissolution] Latest date for parliament's dissolution, if no government is formed; it can come sooner (projected).
+   *[election] Latest date for a new election, if no government is formed; it can come sooner (projected).
+}
+next-projection = Projected to { $date }, with every period as long as the law allows. This is no date on record.
