@@ -21,6 +21,7 @@ from .errors import SolverLimitError as SolverLimitError
 from .errors import UnknownNameError as UnknownNameError
 from .export.dataset import tables as tables
 from .export.world import world_table as world_table
+from .questions.briefing_questions import briefing as briefing
 from .questions.coalition_questions import coalitions as coalitions
 from .questions.day_questions import brief as brief
 from .questions.day_questions import forecast as forecast

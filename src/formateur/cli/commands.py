@@ -12,6 +12,7 @@ from typer.main import get_group
 from formateur.cli import (
     add_command,
     ask,
+    briefing_command,
     check_command,
     coalitions,
     export,
@@ -33,6 +34,7 @@ COMMANDS: Mapping[str, Mapping[str, Callable[..., object]]] = {
         "forecast": ask.forecast,
         "timeline": history.timeline,
         "list": listing.list_library,
+        "briefing": briefing_command.briefing,
     },
     "Show": {"serve": show.serve, "page": show.page, "mcp": show.mcp},
     "Keep the record": {
@@ -45,7 +47,7 @@ COMMANDS: Mapping[str, Mapping[str, Callable[..., object]]] = {
     },
     "Research": {"reform": research.reform},
 }
-EPILOGS = {"list": listing.EXAMPLES}
+EPILOGS = {"list": listing.EXAMPLES, "briefing": briefing_command.EXAMPLES}
 DATE_OPTIONS = ("--date", "--since")
 DATE_IN_WORDS = re.compile(r"\d{1,2}\.? [^\W\d]{3,}(,? \d{4})?|[^\W\d]{3,} \d{1,2},? \d{4}")
 PYTHON_TYPE = re.compile(r" <[^|]*>$")

@@ -38,6 +38,12 @@ from formateur.storage.formats.atomic_write import save, save_with_folders
 
 # A setting such as ("title",), or an item of one: ("ratings", "iraq").
 Field = tuple[str, ...]
+HEADER = """\
+# A briefing of Formateur. Change it here, or in the browser. For example:
+#   ratings: {Israel: High}
+#   comments: {Israel: "We expect the mandate to be extended."}
+#   dates: [{date: 2027-03-17, country: Netherlands, text: Provincial elections}]
+"""
 BY_COUNTRY = {"ratings": "the rating of", "comments": "the comment on"}
 SETTINGS = {
     "title": "the title",
@@ -246,4 +252,4 @@ def _as_yaml(briefing: SavedBriefing) -> str:
     """Return a ``briefing`` with every setting, so that its author sees what can be filled in."""
     data: dict[str, Any] = briefing.model_dump(mode="json", exclude_none=True)
     text: str = yaml.safe_dump(data, allow_unicode=True, sort_keys=False, width=100)
-    return text
+    return HEADER + text

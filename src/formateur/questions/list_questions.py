@@ -78,7 +78,7 @@ def chronology(
 
     if profile := find_profile(places, date, overlays):
         reject_options({"--upcoming": upcoming}, "goes with a country, and not with a profile")
-        return profile.timeline(_evening_before(since))
+        return profile.timeline(evening_before(since))
     runner = JobRunner.wrap(executor)
     if is_formation_timeline(places, date, since, upcoming=upcoming):
         (place,), until = _places_and_day(places, date)  # a bare year ends nothing
@@ -113,7 +113,7 @@ def followed_countries(
 
     names, until = _places_and_day(places, date)
     last = until or today()
-    first = _evening_before(since) or dt.date.fromordinal(
+    first = evening_before(since) or dt.date.fromordinal(
         max(last.toordinal() - DEFAULT_NEWS_DAYS, 1)
     )
     if overlays and len(names) != 1:
@@ -235,7 +235,7 @@ def compare(
     return list_report(query, today(), limit, progress)
 
 
-def _evening_before(since: DateArgument) -> dt.date | None:
+def evening_before(since: DateArgument) -> dt.date | None:
     """Return the day after which the news begins; a year or a month is included whole."""
     day = parse_date_option(since, "--since")
     if not (day and re.fullmatch(r"\d{4}(-\d\d)?", str(since))):

@@ -142,6 +142,11 @@ def _with_own_record(polity: Polity, overlays: Overlays) -> Polity:
     return _with_overlays(polity, files)
 
 
+def load_own_polity(polity_id: str) -> Polity:
+    """Load a polity of the library with the user's record; raise `RecordError` for a fault."""
+    return _with_own_record(library_polity(polity_id), ())
+
+
 def load_or_library(polity_id: str) -> Polity:
     """Load a polity for an answer on many; warn of what is left out of the user's file."""
     polity, fault = load_tolerantly(polity_id)

@@ -145,6 +145,8 @@ MAX_SENTENCES = 5  # beyond which a lead takes no second reason for a wait
 class Outlook:
     """The lead and the bars of a situation; each is worked out at its first use.
 
+    Unless it ``tells_news`` it has only the state of play, for a report that lists the news apart.
+
     Examples
     --------
     >>> import formateur as fm
@@ -153,6 +155,7 @@ class Outlook:
     """
 
     situation: Situation = field(repr=False)
+    tells_news: bool = True
 
     @cached_property
     def assessment(self) -> Assessment:
@@ -247,7 +250,7 @@ class Outlook:
         for circumstance in self.assessment.circumstances:
             if not self._is_in_news(circumstance):
                 opening.append(self._word(circumstance))
-        pledge = find_added_pledge(self.situation)
+        pledge = find_added_pledge(self.situation) if self.tells_news else None
         if pledge and all(pledge.evidence[0] not in message.entries for message in opening):
             opening.append(self._word(pledge))
         opening += marked_last
@@ -297,6 +300,8 @@ class Outlook:
 
         A deed comes after the other news, and before the state of play unless a vote has its day.
         """
+        if not self.tells_news:
+            return opening
         own = untold_own_news(self.situation, opening + later)
         if is_vote_called(self.situation) or self.lost_ballot:
             return opening + own.deeds + own.asides
@@ -418,6 +423,8 @@ class Outlook:
         situation, names = self.situation, Names(self.situation)
         if situation.requested_day or situation.state.dissolution:  # the state of play has it
             return []
+        if not self.tells_news:
+            return []
         for entry in situation.schedule:
             is_todays = entry.is_own and entry.day == situation.day and not entry.event.observed
             if is_todays and isinstance(entry.what, Scheduled) and entry.what.polling_day:
@@ -431,6 +438,8 @@ class Outlook:
         Today's comes before, unless an election today or a vote by tomorrow matters more: then one
         item comes after. Of older marked news one item comes after, if there is no other news.
         """
+        if not self.tells_news:
+            return [], []
         situation, vote, news = self.situation, self.assessment.vote, marked_news(self.situation)
         told = [item.draft.entries for item in self._all_news]
         news = [item for item in news if item.entries not in told]
@@ -767,6 +776,8 @@ class Outlook:
     @cached_property
     def _news(self) -> list[News]:
         """The news of the day that the lead tells, or a crisis of the last week."""
+        if not self.tells_news:
+            return []
         situation = self.situation
         votes = [ballot.entry for ballot in situation.ballots_today]
         votes += [entry for entry in situation.entries if entry.event.kind == "elected"]
@@ -790,7 +801,7 @@ class Outlook:
     @cached_property
     def turns(self) -> list[News]:
         """The newest turn of the last week and its cause, as far as `_news` leaves them untold."""
-        return select_turns(self.assessment, self._news)
+        return select_turns(self.assessment, self._news) if self.tells_news else []
 
     @property
     def _all_news(self) -> list[News]:

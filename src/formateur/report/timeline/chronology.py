@@ -31,6 +31,7 @@ from formateur.report.document.sections import (
     Chronology,
     DatedLine,
     Lead,
+    PartySeats,
     RecordNote,
     Row,
     Sentence,
@@ -337,13 +338,13 @@ class NewsDigest:
         return replace(report, place=first.id, answer=answer)
 
 
-def with_unique_ids(sentence: Sentence, period: Period) -> Sentence:
-    """Return ``sentence`` with the id of its ``period`` before that of each source."""
+def with_unique_ids[Part: (Sentence, PartySeats)](part: Part, period: Period) -> Part:
+    """Return a ``part`` of a report with the id of its ``period`` before that of each source."""
     evidence = []
-    for item in sentence.evidence:
+    for item in part.evidence:
         sources = tuple(replace(source, id=f"{period.id}/{source.id}") for source in item.sources)
         evidence.append(replace(item, sources=sources))
-    return replace(sentence, evidence=tuple(evidence))
+    return replace(part, evidence=tuple(evidence))
 
 
 def _by_date(lines: Iterable[DatedLine]) -> tuple[DatedLine, ...]:

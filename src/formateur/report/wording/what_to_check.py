@@ -116,6 +116,12 @@ def with_doubts(report: Report, situation: Situation) -> Report:
 
 def describe_doubts(parts: Sequence[object], situation: Situation) -> list[Sentence]:
     """Return the line on what to check in some sections or sentences; nothing without a doubt."""
+    doubts = list_doubts(parts, situation)
+    return [say_note("record-doubts", doubts=doubts).tagged(Tag.DOUBTS)] if doubts else []
+
+
+def list_doubts(parts: Sequence[object], situation: Situation) -> str:
+    """Name what is in doubt in some sections or sentences, and why; empty without a doubt."""
     by_reason: dict[str, list[EvidenceItem]] = {reason: [] for reason in REASONS}
     for item in _doubted_items(parts, situation):
         by_reason[_reason_for(item)].append(item)
@@ -124,9 +130,7 @@ def describe_doubts(parts: Sequence[object], situation: Situation) -> list[Sente
         if items:
             subjects = ", ".join(_name_subjects(items, Names(situation)))
             doubts.append(phrase("record-doubt", subjects=subjects, reason=reason))
-    if not doubts:
-        return []
-    return [say_note("record-doubts", doubts="; ".join(doubts)).tagged(Tag.DOUBTS)]
+    return "; ".join(doubts)
 
 
 def _doubted_items(parts: Sequence[object], situation: Situation) -> Evidence:

@@ -109,6 +109,12 @@ def world_feeds(today: date, url: str | None = None) -> Iterator[tuple[str, str]
     yield f"{WORLD}.ics", ics(followed)
 
 
+def feed_of_several(polity_ids: Sequence[str], kind: str, today: date) -> str:
+    """Return one feed (the ``kind`` is ``atom``) or one calendar (``ics``) of some polities."""
+    followed = [_follow(polity_id, today) for polity_id in sorted(polity_ids)]
+    return atom(followed, _newest(followed, MAX_WORLD_ENTRIES)) if kind == "atom" else ics(followed)
+
+
 def _newest(followed: Sequence[FollowedCountry], number: int) -> list[NewsItem]:
     """Return the first ``number`` of `latest_news`; a country whose news is older is not loaded."""
     last_days = {}

@@ -1,0 +1,265 @@
+"""What a briefing says of one country, whatever its author adds.
+
+It is finished text and plain data, so that a server can work out each country apart, and again only
+when that country's record changes.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import NamedTuple, cast
+
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
+from formateur.report.briefing.change_lines import (
+    ChangeLine,
+    change_lines,
+    correction_line,
+    restate,
+    weightiest,
+)
+from formateur.report.briefing.since_last_issue import RecordChanges, find_changes
+from formateur.report.briefing.standing_cells import Standing, find_standing
+from formateur.report.document.messages import (
+    as_heading,
+    format_day,
+    format_due,
+    phrase,
+    say_note,
+    without_mark,
+)
+from formateur.report.document.sections import (
+    Chronology,
+    DatedLine,
+    Lead,
+    PartySeats,
+    Passage,
+    Section,
+    Sentence,
+    Tag,
+    evidence_in,
+    is_told,
+    revise,
+    told_in,
+)
+from formateur.report.lead.outlook import Outlook
+from formateur.report.listings.stale import undismissed_dates
+from formateur.report.parts.legal_limits import describe_limits, limit_lines
+from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
+from formateur.report.timeline.chronology import with_unique_ids
+from formateur.report.wording.assemble import is_empty, mark_if_own
+from formateur.report.wording.drafts import compose_line
+from formateur.report.wording.what_to_check import list_doubts, without_spare_marks
+from formateur.storage.briefings import KnownRecord
+from formateur.storage.inbox import complete_until
+
+CALENDAR = timedelta(days=365)  # how far ahead dates are kept
+
+
+class DiaryLine(NamedTuple):
+    """A date to come; one that ``is_new`` was entered since the last issue."""
+
+    line: DatedLine
+    is_new: bool = False
+
+
+@dataclass(frozen=True)
+class CountryPart:
+    """A country in a briefing on the days after ``since``.
+
+    Attributes
+    ----------
+    known_to
+        The day up to which somebody has checked its record. An event alone does not move that.
+    points
+        Its sentences on the first page; empty unless it is in focus.
+    lead, body
+        The state of play, and the sections after it: the bar, the changes and the legal limits.
+        Out of focus it has one sentence and no sections.
+    news, weight, more_news
+        The weightiest change, its weight (-1 without any), and the number of the others.
+    unanswered
+        The first date that has passed without an outcome on record.
+    dates, limits
+        What is on record for the year ahead, and what the law allows at the most.
+    record
+        What this issue knows, which is kept if it is sent.
+    has_disputed_events
+        True if one of the user's events does not count as it is written.
+    """
+
+    id: str
+    name: str
+    name_in_sentence: str
+    since: date
+    known_to: date
+    standing: Standing
+    points: tuple[Sentence, ...]
+    lead: Lead
+    body: tuple[Section, ...]
+    news: DatedLine | None
+    weight: int
+    more_news: int
+    has_corrections: bool
+    unanswered: DatedLine | None
+    dates: tuple[DiaryLine, ...]
+    limits: tuple[DatedLine, ...]
+    doubts: str
+    record: KnownRecord
+    has_disputed_events: bool
+
+    @property
+    def is_in_focus(self) -> bool:
+        """True if it has a section of its own."""
+        return bool(self.points)
+
+    @property
+    def is_unchecked(self) -> bool:
+        """True if nobody has checked any day of the period."""
+        return self.known_to <= self.since
+
+
+def country_part(polity: Polity, since: date, day: date, known: KnownRecord | None) -> CountryPart:
+    """Work out a country's part of the issue of a ``day``; the last one had ``known`` so much.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> part = country_part(fm.load("Germany"), date(2025, 5, 1), date(2025, 5, 7), None)
+    >>> part.standing.leader, part.news.when
+    ('Friedrich Merz', '6 May')
+    """
+    situation, changes = polity.on(day), find_changes(polity, since, day, known)
+    outlook, lines = Outlook(situation, tells_news=False), change_lines(changes.new, since)
+    upcoming = upcoming_dates(situation)
+    ahead = [due for due in upcoming if day <= due.day <= day + CALENDAR]
+    near = next((due for due in ahead if due.day <= day + (day - since)), None)
+    unanswered = _first_unanswered(situation, upcoming, day)
+    is_in_focus = any((lines, changes.corrections, unanswered, near, situation.awaits_government))
+
+    headline, *others = outlook.lead
+    if is_in_focus and unanswered and all(item.tag is not Tag.UNREPORTED for item in others):
+        others.append(_describe_unanswered(unanswered, day))
+    opening: list[Section] = [Lead((mark_if_own(headline, situation),))]
+    if is_in_focus:
+        opening = [Lead((mark_if_own(headline, situation), *others)), *outlook.standing_counts[:1]]
+    first, *bars = _as_own(without_spare_marks(opening), situation)
+    lead = cast("Lead", first)
+    body = [*bars, *_changes(lines, changes, lead, day)]
+    limits = _as_own(describe_limits(situation, day), situation)
+    body.append(Passage("limits", phrase("briefing-limits"), limits))
+    dates = _diary(ahead, changes if known else None, day)
+    points = _points(lead, situation, near, has_news=bool(lines)) if is_in_focus else ()
+    main = max(reversed(lines), key=lambda line: line.weight, default=None)
+    printed = [lead, *body, *(item.line for item in dates)]
+    return CountryPart(
+        polity.id,
+        as_heading(polity.name),
+        polity.name,
+        since,
+        min(complete_until(polity), day),
+        find_standing(outlook),
+        points,
+        lead,
+        tuple(section for section in body if not is_empty(section)),
+        main and main.to_line(day),
+        main.weight if main else -1,
+        max(len(lines) - 1, 0),
+        bool(changes.corrections),
+        unanswered,
+        dates,
+        _as_own(tuple(limit_lines(situation, day)), situation),
+        list_doubts(printed, situation),
+        _known_record(changes, lines, printed),
+        any(event.status.needs_review for event in polity.merged),
+    )
+
+
+def _as_own[Parts](parts: Parts, situation: Situation) -> Parts:
+    """Return some ``parts`` with source ids that no other country has, and no editor's name."""
+
+    def change(part: object) -> object:
+        if isinstance(part, Sentence) and part.tag in (Tag.ASSUMED_MARK, Tag.COMMAND):
+            return None
+        if isinstance(part, Sentence):
+            return with_unique_ids(part, situation.period)
+        return with_unique_ids(part, situation.period) if isinstance(part, PartySeats) else part
+
+    revised: Parts = revise(parts, change)
+    return revised
+
+
+def _due_line(due: UpcomingDate, today: date) -> DatedLine:
+    when = format_due(due.day, due.precision, today, is_short=True)
+    return DatedLine(due.day, when, (_as_own(due.sentence, due.situation),))
+
+
+def _first_unanswered(
+    situation: Situation, upcoming: Sequence[UpcomingDate], today: date
+) -> DatedLine | None:
+    """Return the first date that has passed with no outcome, unless an editor has dismissed it."""
+    days = {day for day, _ in undismissed_dates(situation, today)}
+    return next((_due_line(due, today) for due in upcoming if due.day in days), None)
+
+
+def _describe_unanswered(line: DatedLine, today: date) -> Sentence:
+    text = without_mark(line.sentences[0]).text.removesuffix(".")
+    day = format_day(line.date or today, today)
+    return say_note("briefing-unanswered", text=text, date=day).tagged(Tag.UNREPORTED)
+
+
+def _points(
+    lead: Lead, situation: Situation, near: UpcomingDate | None, *, has_news: bool
+) -> tuple[Sentence, ...]:
+    """Return the state of play and what is unanswered, or only the date that puts it in focus."""
+    headline = lead.sentences[0]
+    unreported = tuple(item for item in lead.sentences[1:] if item.tag is Tag.UNREPORTED)[:1]
+    if has_news or situation.awaits_government or situation.state.dissolution:
+        return (headline, *unreported)
+    if near and not unreported:
+        return (_as_own(compose_line(situation, near.draft), situation),)
+    return unreported or (headline,)
+
+
+def _changes(
+    lines: Sequence[ChangeLine], changes: RecordChanges, lead: Lead, today: date
+) -> Iterator[Section]:
+    """Yield the weightiest news, but no lesser item that the ``lead`` tells; then corrections."""
+    told, untold = told_in(lead), []
+    for line in lines:
+        if line.is_essential or line.is_late or not is_told(line.sentences[0], told):
+            untold.append(line)
+    shown = [line.to_line(today) for line in weightiest(untold)]
+    yield Chronology("changes", phrase("briefing-changes"), tuple(shown))
+    if len(shown) < len(untold):
+        yield Passage("more", "", (say_note("briefing-more", number=len(untold) - len(shown)),))
+    corrected = [correction_line(item, today) for item in changes.corrections]
+    yield Chronology("corrections", phrase("briefing-corrections"), tuple(corrected))
+
+
+def _diary(
+    ahead: Sequence[UpcomingDate], changes: RecordChanges | None, today: date
+) -> tuple[DiaryLine, ...]:
+    """Return the dates ``ahead``; those that rest on the ``changes`` are new."""
+    new = {event.entry.key for event in changes.new} if changes else set()
+    lines = []
+    for due in ahead:
+        is_new = any(entry.key in new for entry in due.draft.entries)
+        lines.append(DiaryLine(_due_line(due, today), is_new))
+    return tuple(lines)
+
+
+def _known_record(
+    changes: RecordChanges, lines: Sequence[ChangeLine], printed: Sequence[object]
+) -> KnownRecord:
+    """Return all events of the ``changes``, with the words in which readers know them."""
+    words = {line.event: line.sentences[0] for line in lines}
+    words |= {item.now: restate(item.now) for item in changes.corrections if item.now}
+    used = {(item.kind, item.date, item.text) for item in evidence_in(*printed)}
+    events = []
+    for event in changes.events:
+        entry, told = event.entry, event.earlier.told if event.earlier else ""
+        if (entry.event.kind, entry.day, event.text) in used or entry.is_own:
+            told = without_mark(words[event]).text if event in words else told or event.text
+        events.append(event.as_known(told))
+    return KnownRecord(first_day=changes.first_day, events=tuple(events))

@@ -1,0 +1,99 @@
+### A briefing on several countries. Its reader is not its author, so nothing here says "you".
+
+briefing-period = { $first } to { $last }
+briefing-quiet = { $is_checked ->
+    [yes] No change is on record for this period.
+   *[no] No change is on record for the days that were checked.
+}
+briefing-unchecked = { $places ->
+    [none] { $number } of the { $total } countries were not checked for this period,
+   *[other] The record of { $places } was not checked for this period,
+} so silence there is no sign of calm.
+briefing-unreliable = Some of the news from { $places } rests on no reliable source.
+briefing-legend-seats = Seats are those of the cabinet's parties, or those declared for a candidate.
+briefing-legend-ratings = Ratings are the author's own.
+briefing-legend-unverified = { $mark } Not verified.
+briefing-legend-own = { $mark } Added by the author, or worked out from that.
+
+## The table
+
+briefing-column = { $column ->
+    [country] Country
+    [governs] Who governs
+    [seats] Seats
+    [changed] What changed
+    [next] Next date
+    [rating] Rating
+   *[known] Known to
+}
+briefing-status = { $status ->
+    [majority] majority
+    [supported] minority, with outside support
+    [minority] minority
+    [dissolved] awaits an election
+    [outgoing] caretaker
+    [stand_in] acting or caretaker
+    [appointed] appointed, not yet confirmed
+    [head_of_state] head of state
+   *[other] { "" }
+}
+briefing-no-leader = { $status ->
+    [vacant] The office is vacant
+   *[other] Not on record
+}
+briefing-seats-for = for { $who }
+briefing-seats-outside = +{ $seats } outside support
+briefing-change = { $kind ->
+    [unanswered] Outcome not on record
+    [correction] A correction to an earlier issue
+    [unchecked] Not checked
+    [quiet_so_far] No change to { $date }
+   *[quiet] No change on record
+}
+briefing-not-since = not checked since
+briefing-more-changes = { SPELL($number) } more { AGREE($number, one: "change", other: "changes") }
+briefing-also-correction = a correction
+briefing-due = { $is_alone ->
+    [yes] due { $date }
+   *[no] no outcome on record for { $date }
+}
+briefing-no-date = None on record for the year ahead
+briefing-was = was { $rating }
+briefing-age = { $days ->
+    [0] today
+    [1] yesterday
+   *[other] { $days } days ago
+}
+
+## A country's section
+
+briefing-known = Known to { $date }
+briefing-added = New in this issue, with the changes after { $date }
+briefing-comment = Comment
+briefing-unanswered = No outcome is on record for { $date }: “{ $text }”.
+briefing-changes = What changed
+briefing-late = added late
+briefing-more = { SPELL($number) } lesser { AGREE($number, one: "change is", other: "changes are") } left out.
+briefing-matter = the { $kind }
+briefing-denied = Nothing had come of { $matters } by this day.
+briefing-corrections = Corrections to earlier issues
+briefing-withdrawn = Withdrawn: “{ $text }”.
+briefing-corrected = { $is_same ->
+    [yes] It had been dated { $date }.
+   *[no] This replaces{ $date ->
+        [none] { "" }
+       *[other] { " " }the entry of { $date }
+    }: “{ $text }”.
+}
+briefing-limits = Legal limits
+
+## The end
+
+briefing-others = { $has_focus ->
+    [yes] Other countries, as last known
+   *[no] The countries, as last known
+}
+briefing-soon = The next { $days } days
+briefing-later = Further ahead
+briefing-new = new
+briefing-doubts = What is in doubt
