@@ -32,7 +32,7 @@ lazy from formateur.report.world.query import region_names, regions_of
 
 Progress = Callable[[str, float], None]
 WORLD = "world"
-MAX_DAYS = 366  # of an issue's period, unless the last issue was longer ago
+MAX_DAYS = 366  # of a period that is asked for
 MAX_WORDS = 6  # in a country's name
 
 
@@ -44,7 +44,7 @@ class CountryJob(NamedTuple):
     day: dt.date
     known: KnownRecord | None
 
-    def __call__(self) -> CountryPart:
+    def run(self) -> CountryPart:
         """Work it out. Without a damaged file's events, all of them would seem withdrawn."""
         return country_part(load_own_polity(self.place), self.since, self.day, self.known)
 
@@ -67,7 +67,7 @@ class IssuePlan(NamedTuple):
         for done, job in enumerate(self.jobs):
             if progress:
                 progress(job.place, done / len(self.jobs))
-            parts.append(part := job())
+            parts.append(part := job.run())
             if part.has_disputed_events:
                 problem = f"an event of yours on {part.name_in_sentence} does not count as written"
                 warnings.warn(f"{problem}: formateur check {part.id}", BrokenFileWarning, 3)
@@ -146,9 +146,12 @@ def plan_issue(
             f"--since: the news is what the issue of {format_date(last.day)} did not know; "
             "leave it out, or name the countries in place of the briefing"
         )
-    if not (start or last):
-        start = settings.since
-    start = _start_of_period(start, day)
+    if start and (day - start).days > MAX_DAYS:
+        raise FormateurError(
+            f"--since: a briefing covers a year at most; give a later day than {start}, or ask "
+            "for a timeline"
+        )
+    start = _start_of_period(start or (None if last else settings.since), day)
     jobs = []
     for place in settings.countries:
         jobs.append(
@@ -162,11 +165,6 @@ def _start_of_period(since: dt.date | None, day: dt.date) -> dt.date:
         return dt.date.fromordinal(max(day.toordinal() - DEFAULT_NEWS_DAYS, 1))
     if since >= day:
         raise FormateurError(f"--since: {since} is not before {day}; give an earlier day")
-    if (day - since).days > MAX_DAYS:
-        raise FormateurError(
-            f"--since: a briefing covers a year at most; give a later day than {since}, or ask "
-            "for a timeline"
-        )
     return since
 
 

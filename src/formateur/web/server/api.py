@@ -43,7 +43,7 @@ JSON, PROBLEM_JSON, SCHEMAS = (
 )
 BROKEN_FILE = "some of your own events cannot be used; 'formateur check' says why"
 QUICK_ROUTES = ("polities", "brief", "why")  # the others may take seconds, as a scenario does
-REPEATABLE = ("if", "having", "without", "where")
+REPEATABLE = ("if", "having", "without", "where", "place")
 Responses = dict[int | str, dict[str, Any]]
 ETAG = {"headers": {"ETag": {"required": True, "schema": {"type": "string"}}}}
 REPORT: Responses = {200: {"content": {JSON: {"schema": {"$ref": SCHEMAS + "Report"}}}, **ETAG}}

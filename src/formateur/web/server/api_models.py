@@ -7,7 +7,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from formateur.constitution.decisions import DecisionKind
 from formateur.report.document.columns import ColumnType
-from formateur.web.server.request_models import MAX_ASSUMPTIONS, MAX_SENTENCE
+from formateur.web.server.request_models import MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_TICKED
 
 Text = Annotated[str, Field(pattern=r"\S", max_length=MAX_SENTENCE)]
 Texts = Annotated[list[Text], Field(max_length=MAX_ASSUMPTIONS)]
@@ -70,6 +70,19 @@ class TimelineQuery(DateQuery):
 
     since: Text | None = Field(None, description="Only the news after that day.")
     upcoming: bool = Field(False, description="List the dates to come instead.")
+
+
+class BriefingQuery(DateQuery):
+    """See `formateur.briefing`."""
+
+    place: list[Text] = Field(
+        min_length=1,
+        max_length=MAX_TICKED,
+        description="A country or a group; may be repeated. Or the name of a saved briefing.",
+        examples=[["iraq", "israel"]],
+    )
+    since: Text | None = Field(None, description="The news after that day.")
+    format: Literal["json", "docx", "html", "md"] = Field("json", description="docx is Word.")
 
 
 class TableQuery(NoQuery):

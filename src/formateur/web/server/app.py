@@ -33,6 +33,7 @@ from formateur.web.server.answering import edits, paste, views
 from formateur.web.server.answering.inbox_page import INBOX_PAGE, inbox_page
 from formateur.web.server.answering.result_page import ResultPage
 from formateur.web.server.answering.tools import describe_error
+from formateur.web.server.briefings import briefing_routes
 from formateur.web.server.guards.access import Access
 from formateur.web.server.guards.security import HEALTH, Guard
 from formateur.web.server.guards.turns import MAX_OPEN_BYTES
@@ -418,6 +419,7 @@ def application(files: UserFiles, url: str | None = None, access: Access | None 
     app.add_middleware(GZipMiddleware, compresslevel=5)
     app.add_middleware(Guard, access=access, refuse=_refuse)
     app.include_router(api.routes)
+    app.include_router(briefing_routes.routes)
     app.include_router(routes)
     app.openapi()["components"]["schemas"].update(api.extra_schemas())
     for kind in (FormateurError, RequestValidationError, HTTPException):

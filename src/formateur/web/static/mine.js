@@ -121,12 +121,13 @@ const MyCountries = (() => {
 
   function draw() {
     const isEmpty = !ids.length;
-    const update = $("#mine-update");
     $("#mine-linked").hidden = !(isInAddress && Stars.read());
     $("#mine-empty").hidden = !isEmpty;
     $("#mine-copy").hidden = isEmpty;
     $("#mine table").hidden = isEmpty || !rows;
-    if (update) Object.assign(update, { hidden: isEmpty, search: ids.map(id => `place=${id}`).join("&") });
+    for (const link of panel.querySelectorAll("#mine-update, #mine-briefing")) {
+      Object.assign(link, { hidden: isEmpty, search: ids.map(id => `place=${id}`).join("&") });
+    }
     if (rows) $("#mine tbody").replaceChildren(...ids.map(line));
     else if (!isEmpty) loadRows();
   }

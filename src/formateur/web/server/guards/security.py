@@ -77,7 +77,12 @@ class Guard:
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
                 needs_token = message["status"] == status.HTTP_401_UNAUTHORIZED
-                MutableHeaders(scope=message).update(LOGIN_HEADERS if needs_token else HEADERS)
+                headers, strict = MutableHeaders(scope=message), HEADERS
+                if needs_token:
+                    strict = LOGIN_HEADERS
+                elif policy := headers.get("Content-Security-Policy"):  # of a document to send
+                    strict = HEADERS | {"Content-Security-Policy": policy}
+                headers.update(strict)
                 _log(request, message["status"], monotonic() - start)
             await send(message)
 

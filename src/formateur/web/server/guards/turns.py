@@ -23,11 +23,14 @@ from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 MAX_FORM_BYTES = 64_000
 # By address: the most that a body may have, and what its sender is told.
 FORM_LIMIT = MAX_FORM_BYTES, f"A form may hold {MAX_FORM_BYTES // 1000} kB. Go back and shorten it."
+BRIEFING_LIMIT = 2_000_000, "A briefing may hold 2 MB. Go back and shorten its comments."
 BODY_LIMITS = {
     "/read.html": (
         MAX_REPORT_BYTES,
         f"A report may have {MAX_REPORT_BYTES // 10**6} MB. Go back and paste only its text.",
     ),
+    "/briefing.html": BRIEFING_LIMIT,
+    "/briefing-settings.html": BRIEFING_LIMIT,
     "/result.html": (
         3 * MAX_TABLE_BYTES,  # so that the page itself refuses most that are too large
         f"A table may have {MAX_TABLE_BYTES // 10**6} MB. Go back and give only the result's rows.",

@@ -1,0 +1,1 @@
+"""The pages on which a briefing is set up, written and sent."""
