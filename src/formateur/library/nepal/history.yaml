@@ -516,7 +516,6 @@ events:
     unchecked: [cabinet, how]
   - date: 2026-11-23
     scheduled: {what: election, due: "2031-03", latest: true}
-    sources: [reuters-2026-03-27]
     unchecked: true
 sources:
   millennium-post-2021-05: {description: "The president calls for a new government", publisher: Millennium Post, url: "http://www.millenniumpost.in/world/nepal-prez-bhandari-initiates-govt-formation-439859"}

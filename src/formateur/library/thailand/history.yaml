@@ -558,7 +558,6 @@ events:
   - date: 2026-11-13
     scheduled: {what: confidence vote, due: 2026-12-07, title: the start of the no-confidence debate}
     note: It is to last until 11 December.
-    sources: [united-nations-2026-11-13]
     unchecked: true
 sources:
   government-dissolution-2025: {description: "The decree that dissolves the House was published on 12 December 2025", publisher: "Government of Thailand", url: "https://thailand.go.th/issue-focus-detail/announcement-on-the-dissolution-of-the-house-of-representatives"}
