@@ -206,8 +206,14 @@ def test_a_new_head_inherits_no_cabinet() -> None:
 
 
 @pytest.mark.costly
-def test_a_mandate_is_extended_by_days_and_its_new_end_is_missed_in_turn() -> None:
-    add("israel", "2020-04-13", "The president extends Gantz's mandate by 14 days")
+@pytest.mark.parametrize("period", ["14 days", "two weeks"])
+@pytest.mark.parametrize(
+    "words", ["The president extends Gantz's mandate", "Gantz's mandate is extended"]
+)
+def test_a_mandate_is_extended_by_days_and_its_new_end_is_missed_in_turn(
+    words: str, period: str
+) -> None:
+    add("israel", "2020-04-13", f"{words} by {period}")
     later = fm.load("Israel").on("2020-04-30")
     assert later.entries[-1].what.until == date(2020, 4, 27)
     assert Tag.UNREPORTED in [sentence.tag for sentence in fm.brief(later).lead]

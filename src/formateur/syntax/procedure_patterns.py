@@ -472,14 +472,15 @@ def _interpret_minister_appointment(sentence: TokenizedSentence, slots: Data) ->
     "{whom:person} give up {outcome=returned} <because>",
     (
         "{:authority} extend [{whom:person}] <mandate> {outcome=extended} "
-        "(until {until:day} | by {days:number} days)"
+        "(until {until:day} | by {days:number} days | by {weeks:number} weeks)"
     ),
     "{whom:person} complete <mandate> {outcome=returned} {result=completed} <because>",
     (
         "[{whom:person}] <mandate> "
         "(be returned {outcome=returned} "
         "| (run out | expire | lapse) {outcome=lapsed} "
-        "| be extended [until {until:day}] {outcome=extended}) <because>"
+        "| be extended [until {until:day} | by {days:number} days | by {weeks:number} weeks] "
+        "{outcome=extended}) <because>"
     ),
     fallback=True,
     note="Or 'the mandate runs out', or 'is extended until' a day; 'because …' says why.",
@@ -487,6 +488,8 @@ def _interpret_minister_appointment(sentence: TokenizedSentence, slots: Data) ->
 def interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a mandate to form a government being returned, expiring or extended."""
     situation = sentence.situation
+    if "weeks" in slots:
+        slots["days"] = 7 * slots.pop("weeks")
     if act := _informal_mandate(slots.get("whom"), situation):
         yield from _end_informal_mandate(act, slots, situation)
         return
