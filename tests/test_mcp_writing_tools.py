@@ -102,6 +102,18 @@ def test_what_contradicts_the_record_needs_the_user_to_insist() -> None:
     assert not user_record("germany").exists()
 
 
+def test_a_date_to_come_is_saved_and_makes_the_record_no_newer() -> None:
+    async def script(client: Client) -> Any:
+        date_set = {"kind": "event", "event": {"scheduled": {"what": "budget", "due": "2026-03"}}}
+        key = await preview(client, "Germany", ("2025-12-20", date_set))
+        return await client.call_tool("save_events", key)
+
+    ends = fm.load("Germany").ends
+    assert not converse(script).is_error
+    assert fm.load("Germany").ends == ends
+    assert "The budget is due in March 2026" in call("brief", place="Germany").content[0].text
+
+
 def test_what_is_overdue_is_listed() -> None:
     assert "A vote was called" in call("overdue", place="Sweden").content[0].text
     assert "A mandate was due" in call("overdue", place="Israel").content[0].text

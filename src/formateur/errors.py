@@ -25,6 +25,7 @@ from typing import Any, NamedTuple
 
 MAX_QUOTED = 100  # characters
 SENTENCE_LIST_ADVICE = "'formateur list --sentences' lists what can be said"
+DATE_FORM_ADVICE = "a date to come has the form “An election, or any date to come” ('scheduled')"
 MAX_NAMES_LISTED = 10
 
 
@@ -112,7 +113,7 @@ class SentenceError(FormateurError):
 
         :meta private:
         """
-        return bool(self.choices) or self.why.endswith(SENTENCE_LIST_ADVICE)
+        return bool(self.choices) or self.why.endswith((SENTENCE_LIST_ADVICE, DATE_FORM_ADVICE))
 
     def with_choices(self, choices: Sequence[str]) -> SentenceError:
         """Return the same error with only some of its ``choices``.

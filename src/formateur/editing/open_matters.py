@@ -31,6 +31,8 @@ class OpenMatter(NamedTuple):
     def describe(self, situation: Situation) -> str:
         """Say what was due, and when."""
         day = format_date(self.day)
+        if isinstance(self.what, Scheduled) and self.what.title:  # which may be a plural
+            return f"The date for {self.what.title} was {self.what.due.describe()}."
         if isinstance(self.what, Scheduled):
             return f"{capitalize(self.what.label)} was due {self.what.when.removeprefix('due ')}."
         if isinstance(self.what, Sitting):

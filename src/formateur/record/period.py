@@ -204,6 +204,14 @@ class Period:
         """
         return entry.is_note and entry.overlay in self.overlays
 
+    @cached_property
+    def later_dates(self) -> list[Entry]:
+        """The dates to come that users have entered after the record `ends`.
+
+        :meta private:
+        """
+        return [item for item in self.entries if item.day > self.ends and item.what.is_diary_date]
+
     @property
     def kept_until(self) -> date:
         """The day up to which its polity's record is kept."""

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from formateur.dates import DateMention, find_dates, find_impossible_date
-from formateur.errors import SentenceError
+from formateur.errors import DATE_FORM_ADVICE, SentenceError
 from formateur.record.situation import Situation
 from formateur.spelling import fold_text, name_words
 from formateur.syntax.grammar import SENTENCE_PATTERNS
@@ -76,6 +76,7 @@ FUTURE_CUE = (
     r"(?i)\b(?:will|would|to (?:hold|face|seek|resign|leave|quit)|"
     r"calls?|called|faces?|stays? away|comes?|attends?|boycotts?|election)\b"
 )
+SETTING_CUE = r"\b(?:is|are|be|held|set|scheduled|planned|due|place) (?:for )?(?:the )?$"
 TIME_LIMIT_CUE = r"\b(?:for|until|by|to|of|from|since) $"  # precedes a date that limits a period
 DOUBT = (
     r"(?i)\b(?:if|unless|provided|should|den(?:y|ies|ied)|rumou?r\w*|false(?:ly)?|reportedly|"
@@ -259,6 +260,11 @@ def _is_future_date(mention: DateMention, text: str) -> bool:
     return bool(re.search(FUTURE_CUE, before) or re.search(TIME_LIMIT_CUE, before))
 
 
+def sets_date(text: str) -> bool:
+    """Return whether a sentence says for which day something is set: "… will be held on 3 May"."""
+    return any(re.search(SETTING_CUE, text[: mention.start]) for mention in find_dates(text))
+
+
 def extract_date(text: str, today: date) -> tuple[date, str]:
     """Return the date of the event that a sentence reports, and the sentence to parse.
 
@@ -295,6 +301,6 @@ def extract_date(text: str, today: date) -> tuple[date, str]:
     days = (mention.resolve(today) for mention in past_mentions)
     day = next(filter(None, days), today)
     if day > today:
-        remedy = "give a past day with its year; a day that is set for a vote has a form"
+        remedy = f"give a past day with its year; {DATE_FORM_ADVICE}"
         raise SentenceError(text, f"{day} is still to come; {remedy}")
     return day, text

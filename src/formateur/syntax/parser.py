@@ -36,7 +36,13 @@ from typing import Any
 from pydantic import ValidationError
 
 from formateur.constitution.step_text import step_label
-from formateur.errors import SENTENCE_LIST_ADVICE, ModelError, SentenceError, suggest
+from formateur.errors import (
+    DATE_FORM_ADVICE,
+    SENTENCE_LIST_ADVICE,
+    ModelError,
+    SentenceError,
+    suggest,
+)
 from formateur.formatting import capitalize, join_list
 from formateur.formatting import sentence as format_sentence
 from formateur.record.descriptions import describe_office
@@ -53,6 +59,7 @@ from formateur.syntax.normalization import (
     MAIN_CLAUSE_END,
     equivalent_forms,
     normalized_forms,
+    sets_date,
     split_endings,
     strip_asides,
 )
@@ -521,7 +528,12 @@ def _build_syntax_error(text: str, situation: Situation, *, lenient: bool = Fals
     corrected = token and _parse_with_typo_fixed(text, token, continuations, situation)
     if lenient and not corrected and (error := _build_unread_error(text, situation)):
         return error
-    if suggestion := corrected or _parse_with_words_dropped(text, situation):
+    suggestion = corrected or _parse_with_words_dropped(text, situation)
+    if sets_date(text) and not corrected:
+        if suggestion is None:
+            return SentenceError(text, f"{problem}; {DATE_FORM_ADVICE}")
+        problem += f"; {DATE_FORM_ADVICE}"
+    if suggestion:
         return SentenceError(
             text, f"{problem}; did you mean:", [suggestion.as_suggestion(situation)]
         )

@@ -90,6 +90,15 @@ def desk(server: Desk) -> Desk:
     return server
 
 
+def test_a_date_to_come_is_on_the_page_at_once_and_leaves_its_day(desk: Desk) -> None:
+    title = desk.open("germany").page.title
+    date = {"e-what": "other", "e-title": "the provincial elections", "e-due": "2026-03-17"}
+    desk.preview("germany", form="event.scheduled", **date | {"day": "2025-12-20"}).keep()
+    after = desk.open("germany")
+    assert "provincial elections" in after.text("main")
+    assert after.page.title == title
+
+
 @pytest.mark.parametrize(
     ("change", "saved"),
     [

@@ -549,6 +549,10 @@ class Scheduled(EventBody):
         return self.title or SCHEDULED_LABELS[self.what]
 
     @property
+    def is_diary_date(self) -> bool:
+        return self.what != "election"  # calling one is news of its day
+
+    @property
     def polling_day(self) -> dt.date | None:
         return self.due.last_day if self.what == "election" and not self.latest else None
 

@@ -132,6 +132,11 @@ class EventBody(FrozenModel):
         return None
 
     @property
+    def is_diary_date(self) -> bool:
+        """True if it only gives a date to come, other than that of a general election."""
+        return False
+
+    @property
     def fate(self) -> Fate | None:
         """What it does to a government or an office holder; None if it harms neither."""
         return None
@@ -617,8 +622,9 @@ class Entry:
 
     @property
     def is_note(self) -> bool:
-        """True for a remark that is not marked as news."""
-        return self.what.IS_NOTE and not self.event.news
+        """True for a remark, or an added date to come, that is not marked as news."""
+        is_added_date = self.is_added and self.what.is_diary_date
+        return (self.what.IS_NOTE or is_added_date) and not self.event.news
 
     @property
     def is_background(self) -> bool:

@@ -711,7 +711,7 @@ class StateBuilder:
             commitment_versions=dict(self.commitment_versions),
             head_of_state=self._head_of_state(),
             basis=dict(self.basis),
-            schedule=tuple(self.schedule.values()),
+            schedule=self._dates_to_come(),
             setback=self.setback,
             gap=self.gap,
             disputes=tuple(self.disputes),
@@ -723,6 +723,18 @@ class StateBuilder:
                 sitting for sitting in self.sittings if self.gap.after < sitting.day < self.day
             ),
         )
+
+    def _dates_to_come(self) -> tuple[Entry, ...]:
+        """Return the schedule; at the record's end, with the dates that users have entered since.
+
+        They make the record no newer, so no replay would otherwise reach them.
+        """
+        schedule = dict(self.schedule)
+        for entry in self.period.later_dates:
+            if self.period.ends <= self.day < entry.day:
+                date_set: Any = entry.what  # a `Scheduled`, whose module stands above this one
+                schedule[date_set.what, date_set.title] = entry
+        return tuple(schedule.values())
 
     def _head_of_state(self) -> str | None:
         """Return the head of state: the procedure's holder of that office, if it knows one."""

@@ -8,6 +8,7 @@ from typing import Literal, NamedTuple
 from formateur.analysis.agenda import is_vote_called
 from formateur.analysis.assessment import Assessment
 from formateur.analysis.findings.deadlock import failures_in_a_row
+from formateur.analysis.findings.lasting import upset_elections
 from formateur.analysis.findings.stakes import (
     DissolutionAtStake,
     DissolutionDue,
@@ -35,6 +36,7 @@ from formateur.report.events.patron_events import describe_visit
 from formateur.report.events.vote_events import vote_arguments
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.upcoming import (
+    UpcomingDate,
     describe_late_step,
     describe_limit,
     format_period,
@@ -161,7 +163,12 @@ def missed_outcome(situation: Situation) -> Draft | None:
             ),
             tag=Tag.UNREPORTED,
         )
-    for due in scheduled_dates(situation):
+    return _missed_date(_record_dates(situation), situation)
+
+
+def _missed_date(dates: list[UpcomingDate], situation: Situation) -> Draft | None:
+    today = situation.requested_day or situation.day
+    for due in dates:
         is_settled = any(
             later.day >= due.day - timedelta(days=OVERDUE_DAYS)
             and isinstance(later.what, events.Election | events.GovernmentChange)
@@ -175,10 +182,30 @@ def missed_outcome(situation: Situation) -> Draft | None:
     return None
 
 
+def _record_dates(situation: Situation) -> list[UpcomingDate]:
+    """Return the scheduled dates without those that `added_dates` tells."""
+    return [due for due in scheduled_dates(situation) if not due.draft.entries[0].is_note]
+
+
+def added_dates(situation: Situation) -> list[Draft]:
+    """Name the next date that a user has added, and one that has passed without an outcome.
+
+    They have sentences of their own, so that they never take the place of the record's dates.
+    """
+    today, upset = situation.requested_day or situation.day, upset_elections(situation)
+    added = []
+    for due in scheduled_dates(situation):
+        if due.draft.entries[0].is_note and due.draft.entries[0] not in upset:
+            added.append(due)
+    coming = [due.draft for due in added if due.day >= today]
+    missed = _missed_date(added, situation)
+    return [missed, *coming[:1]] if missed else coming[:1]
+
+
 def other_election(situation: Situation) -> Draft | None:
     """Name a date that is near, and no part of the formation: a presidential election, say."""
     today = situation.requested_day or situation.day
-    near = (due for due in scheduled_dates(situation) if 0 <= (due.day - today).days <= NEAR_DAYS)
+    near = (due for due in _record_dates(situation) if 0 <= (due.day - today).days <= NEAR_DAYS)
     polling_days = {due.day for due in scheduled_dates(situation) if due.kind == "election"}
     separate = (
         due for due in near if due.kind != "upper house election" or due.day not in polling_days
@@ -210,7 +237,7 @@ def _scheduled(situation: Situation) -> list[Ahead]:
     if situation.state.dissolution:
         return []
     today = situation.requested_day or situation.day
-    return [Ahead(due.draft) for due in scheduled_dates(situation) if due.day >= today]
+    return [Ahead(due.draft) for due in _record_dates(situation) if due.day >= today]
 
 
 def _implied(situation: Situation) -> Iterator[Ahead]:

@@ -274,6 +274,7 @@ class Outlook:
                 opening.append(self._word(fact))
         opening = self._with_own_news(opening, reasons + closing)
         opening, closing = self._without_spare(opening + reasons, closing)
+        closing += lead_dates.added_dates(self.situation)
         return opening + self._option(opening) + closing + self._meanwhile(opening)
 
     def _option(self, told: list[Draft]) -> list[Draft]:

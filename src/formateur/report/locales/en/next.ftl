@@ -39,22 +39,33 @@ next-scheduled = { $date ->
            *[other] { $title }.
         }
     }
-   *[other] { next-event } is { next-when }.
+   *[other] { $title ->
+        [none] { next-event } is { next-when }.
+       *[other] { next-date-for-title } is { $date }.
+    }
 }
-next-set = { common-date-first }{ next-event } was set for { $day }.
-next-missed-date = { $what ->
-    [election] { $title ->
-        [none] A { common-parliamentary } election
-       *[other] { $title }
-    }
-   *[other] { next-event }
-} was { $is_day ->
-    [yes] { $is_latest ->
-        [yes] due by { $date }
-       *[no] set for { $date }
-    }
-   *[no] { next-when }
-}; its outcome is not on record.
+# A title may be a plural, such as "the provincial elections", so it is never a verb's subject.
+next-date-for-title = { $is_latest ->
+    [yes] The latest date for { $title }
+   *[no] The date for { $title }
+}
+next-set = { common-date-first }{ $title ->
+    [none] { next-event } was set for { $day }.
+   *[other] the date for { $title } was set: { $day }.
+}
+next-missed-date = { $title ->
+    [none] { $what ->
+        [election] A { common-parliamentary } election
+       *[other] { next-event }
+    } was { $is_day ->
+        [yes] { $is_latest ->
+            [yes] due by { $date }
+           *[no] set for { $date }
+        }
+       *[no] { next-when }
+    }; its outcome is not on record.
+   *[other] { next-date-for-title } was { $date }; the outcome is not on record.
+}
 next-missed-vote = The outcome of the vote of { $date } is not on record.
 next-vote = { $purpose ->
     [confidence] A confidence vote follows on { $date }.

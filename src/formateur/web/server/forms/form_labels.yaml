@@ -572,7 +572,7 @@ forms:
       nickname: Nickname, such as Jamaica
       parallel: Other talks go on beside these
   scheduled:
-    title: An early election is set, or another date
+    title: An election, or any date to come
     first:
       what: What
       due: When (2030-05-12, 2030-05 or 2030)
