@@ -112,7 +112,7 @@ def _list_briefings() -> None:
 
 def _save(name: str, plan: IssuePlan, *, is_dated: bool, is_copy: bool) -> str:
     """Keep the settings of a ``plan`` under a ``name``, and return that."""
-    from formateur.editing.briefing_edits import create_briefing
+    from formateur.editing.briefing_edits import create_briefing, with_values
     from formateur.editing.change_log import AT_COMMAND_LINE
     from formateur.questions.briefing_questions import require_free_name
     from formateur.storage.briefings import briefing_file
@@ -120,7 +120,7 @@ def _save(name: str, plan: IssuePlan, *, is_dated: bool, is_copy: bool) -> str:
     if is_copy:
         raise FormateurError("--save goes with countries; this briefing is saved already")
     require_free_name(name)
-    settings = plan.briefing.revised(since=plan.jobs[0].since if is_dated else None)
+    settings = with_values(plan.briefing, since=plan.jobs[0].since if is_dated else None)
     create_briefing(name, settings, AT_COMMAND_LINE)
     typer.echo(f"saved; your ratings, comments and dates go in {briefing_file(name)}", err=True)
     return name

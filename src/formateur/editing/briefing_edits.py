@@ -5,11 +5,12 @@ briefing. Anna rates Iraq and saves; Ben then saves a comment on Spain, and Anna
 he rated Iraq otherwise, he would be asked:
 
 >>> seen = SavedBriefing(countries=["iraq", "spain"])
->>> annas = seen.revised(ratings={"iraq": "High"})
->>> merged, conflicts = merge_edit(seen, seen.revised(comments={"spain": "Close."}), annas)
+>>> annas = with_values(seen, ratings={"iraq": "High"})
+>>> bens = with_values(seen, comments={"spain": "Close."})
+>>> merged, conflicts = merge_edit(seen, bens, annas)
 >>> merged.ratings, merged.comments["spain"].text, conflicts
 ({'iraq': 'High'}, 'Close.', [])
->>> merge_edit(seen, seen.revised(ratings={"iraq": "Low"}), annas)[1]
+>>> merge_edit(seen, with_values(seen, ratings={"iraq": "Low"}), annas)[1]
 [('ratings', 'iraq')]
 """
 
@@ -70,6 +71,16 @@ class BriefingConflictError(StaleEditError):
     def __init__(self, fields: list[Field], current: SavedBriefing) -> None:
         self.fields, self.current = fields, current
         super().__init__(f"somebody has meanwhile changed {describe_fields(fields)}")
+
+
+def with_values(briefing: SavedBriefing | None, **values: object) -> SavedBriefing:
+    """Return a ``briefing``, or a new one, with typed ``values``; or raise `FormateurError`."""
+    try:
+        return SavedBriefing.model_validate((briefing.model_dump() if briefing else {}) | values)
+    except ValidationError as error:
+        first = error.errors()[0]
+        field = describe_fields([tuple(map(str, first["loc"][:2]))])
+        raise FormateurError(f"{field}: {first['msg'].removeprefix('Value error, ')}") from None
 
 
 def create_briefing(name: str, briefing: SavedBriefing, author: Author) -> None:

@@ -28,6 +28,7 @@ from formateur.storage.briefings import (
 )
 from formateur.storage.files import load_own_polity
 from formateur.storage.lookup import find_polity
+lazy from formateur.editing.briefing_edits import with_values
 lazy from formateur.report.world.query import region_names, regions_of
 
 Progress = Callable[[str, float], None]
@@ -139,7 +140,7 @@ def plan_issue(
     else:
         settings, last = SavedBriefing(countries=find_countries(places)), None
     if title is not None:
-        settings = settings.revised(title=title)
+        settings = with_values(settings, title=title)
     known = last.countries if last else {}
     if start and last and known.keys() >= {*settings.countries}:
         raise FormateurError(

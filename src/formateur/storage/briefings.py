@@ -8,7 +8,7 @@ import datetime as dt
 import ntpath
 import re
 from pathlib import Path
-from typing import Annotated, Any, Literal, Self
+from typing import Annotated, Any, Literal
 
 from pydantic import (
     AfterValidator,
@@ -26,12 +26,13 @@ from formateur.record.catalog.library import user_folder
 from formateur.record.model.event import Authorship
 from formateur.storage.documents import validate_schema
 from formateur.storage.formats.versions import check_format
-from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.formats.yaml_reader import CONTROL, read_yaml
 from formateur.storage.lookup import find_polity
-from formateur.voting.scalars import Day, FrozenModel, Int, Text
+from formateur.voting.scalars import Day, FrozenModel, Int, Text, parse_text
 
 NAME = re.compile(r"[^\W_][\w-]{0,59}")
 ISSUE_FILE = re.compile(r"(?P<day>\d{4}-\d\d-\d\d)(?:-(?P<edition>\d+))?\.json")
+LINE_BREAK = re.compile("\r\n|[\r\x0b\x0c\x85\u2028\u2029]")
 MONTH_OR_YEAR = re.compile(r"\D*\d{4}(-\d\d?)?")
 MAX_LABEL, MAX_LINE, MAX_COMMENT = 40, 200, 4000  # characters
 MAX_RATINGS, MAX_DATES = 10, 100
@@ -54,11 +55,22 @@ def _as_typed(text: object) -> object:
     raise ValueError(f"{quote_value(text)} is no day; write 2027-03-17 or 17 March 2027")
 
 
+def plain_text(text: str) -> str:
+    r"""Return pasted ``text`` with ordinary line breaks, and spaces for what no file may hold.
+
+    Examples
+    --------
+    >>> plain_text("One\x0bTwo\x00three ")
+    'One\nTwo three'
+    """
+    return CONTROL.sub(" ", LINE_BREAK.sub("\n", text)).strip()
+
+
 def _at_most(characters: int) -> AfterValidator:
     def check(text: str) -> str:
         if len(text) > characters:
             raise ValueError(f"has {len(text):,} characters; shorten it to {characters:,}")
-        return text.strip()
+        return parse_text(plain_text(text))
 
     return AfterValidator(check)
 
@@ -134,10 +146,6 @@ class SavedBriefing(FrozenModel):
         """Return a country's rating as the scale spells it; None if it has none."""
         typed = self.ratings.get(place, "").casefold()
         return next((label for label in self.scale if label.casefold() == typed), None)
-
-    def revised(self, **values: object) -> Self:
-        """Return it with other ``values``, which are validated; raise pydantic's error."""
-        return self.model_validate(self.model_dump() | values)
 
 
 class KnownEvent(BaseModel, frozen=True, defer_build=True):

@@ -48,6 +48,8 @@ class MergedEvent:
         The errors that make it invalid.
     reference
         The name by which it can be corrected.
+    twin
+        If it is paired, the reference of the event that counts in its place.
     old_file
         The file of an earlier version that has it at that ``line``, until it is moved to ``file``.
     """
@@ -64,6 +66,7 @@ class MergedEvent:
     problems: tuple[Problem, ...] = ()
     reference: str = ""
     old_file: str = ""
+    twin: str = ""
 
     @classmethod
     def from_data(cls, data: dict[str, Any]) -> Self:

@@ -13,6 +13,8 @@ from formateur.storage.briefings import Issue, SavedBriefing
 
 UNVERIFIED = "°"
 ARTICLES = re.compile(r" \((?:ss?|arts?|§§?)\.? .*\)")  # of law, for which a cell has no room
+PARTICULARS = re.compile(r", with (?:a cabinet|outside support) .*")  # which its section has
+MAX_CELL = 90  # characters, beyond which those go
 COLUMNS = ("country", "governs", "seats", "changed", "next", "rating", "known")
 
 
@@ -138,4 +140,6 @@ def _known(day: date, today: date) -> str:
 def _short(sentence: Sentence) -> str:
     """Return a ``sentence`` for a cell: with signs for its marks, and without a full stop."""
     text = ARTICLES.sub("", without_mark(sentence).text).removesuffix(".")
+    if len(text) > MAX_CELL:
+        text = PARTICULARS.sub("", text)
     return text + UNVERIFIED * is_marked(sentence) + ASSUMED * sentence.is_assumed

@@ -9,10 +9,10 @@ same if they have one reference, or tell one fact: a newer record has the editor
 words. What is left over is new or withdrawn. A pair whose particulars differ is a correction.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from functools import cached_property
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from pydantic import ValidationError
@@ -24,7 +24,13 @@ from formateur.record.model.event import Entry, Event
 from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.storage.briefings import KnownEvent, KnownRecord
-from formateur.storage.overlays.pairing import WINDOW_DAYS, can_repeat, differs, is_same_event
+from formateur.storage.overlays.pairing import (
+    DISPUTE_WINDOW_DAYS,
+    WINDOW_DAYS,
+    can_repeat,
+    differs,
+    is_same_event,
+)
 
 # Before the library's last day, since a newer one may fill in all that follows it. Anything older
 # is history, whenever it is entered.
@@ -84,8 +90,8 @@ def find_changes(
     --------
     >>> import formateur as fm
     >>> changes = find_changes(fm.load("Iraq"), date(2022, 2, 6), date(2022, 2, 7), None)
-    >>> "ballot" in [event.entry.event.kind for event in changes.new], changes.corrections
-    (True, [])
+    >>> {str(event.day) for event in changes.new}, changes.corrections
+    ({'2022-02-07'}, [])
     """
     first_day = min(min(day, polity.file.as_of) - LOOK_BACK, since)
     # A week more, for a fact that another source dates a little earlier.
@@ -96,35 +102,24 @@ def find_changes(
         changes.new = [event for event in events if event.day > since]
         return changes
 
-    censures = polity.period_on(day).constitution.base.motions_of_kind("censure")
-
-    def is_same_fact(before: KnownEvent, now: RecordedEvent) -> bool:
-        old = _as_entry(before)
-        if old is None or (can_repeat(old.what) and old.day != now.entry.day):
-            return False
-        return is_same_event(old, now.entry, censures) or is_same_event(now.entry, old, censures)
-
-    def is_retyped(before: KnownEvent, now: RecordedEvent) -> bool:
-        is_near = abs((before.day - now.day).days) <= WINDOW_DAYS
-        return is_near and now.day <= since and now.entry.event.kind in before.facts
-
     lost = list(known.events)
-    for is_pair in (_has_same_reference, _has_same_words, is_same_fact):
-        lost = _pair(lost, events, is_pair)
-    for event in events:
+    for is_same in (_has_same_reference, _has_same_words, partial(_is_twin, polity)):
+        lost = _pair(lost, events, is_same)
+    in_other_words = [event for event in events if not event.earlier]
+    censures = polity.period_on(day).constitution.base.motions_of_kind("censure")
+    lost = _pair(lost, events, partial(_is_same_fact, censures))
+    for event in in_other_words:
         if event.earlier and _is_corrected(event.earlier, event):
             changes.corrections.append(Correction(event.earlier, event))
-    unpaired = [item for item in events if not item.earlier and item.day >= known.first_day]
+
+    changes.new = [item for item in events if not item.earlier and item.day >= known.first_day]
+    late = [event for event in changes.new if event.day <= since]
     for before in lost:
-        rivals = [event for event in unpaired if is_retyped(before, event)]
-        is_clear = len(rivals) == 1 and sum(is_retyped(item, rivals[0]) for item in lost) == 1
-        if is_clear and before.told:
-            unpaired.remove(rivals[0])
-            changes.corrections.append(Correction(before, rivals[0]))
-        elif before.told:
-            changes.corrections.append(Correction(before, None))
+        if before.told:
+            now = _replacement(before, lost, late)
+            changes.corrections.append(Correction(before, now))
+            changes.new = [event for event in changes.new if event is not now]
     changes.corrections.sort(key=lambda item: item.before.day)
-    changes.new = unpaired
     return changes
 
 
@@ -166,6 +161,37 @@ def _has_same_words(before: KnownEvent, now: RecordedEvent) -> bool:
     return (before.day, before.text) == (now.day, now.text)
 
 
+def _is_twin(polity: Polity, before: KnownEvent, now: RecordedEvent) -> bool:
+    """True if a newer record has taken over a user's event, as merging has found."""
+    for own in polity.merged:
+        if own.twin == now.reference and before.reference.startswith(f"{own.day}-{own.kind}-"):
+            return True
+    return False
+
+
+def _is_same_fact(censures: Collection[str], before: KnownEvent, now: RecordedEvent) -> bool:
+    """True if both tell one event, perhaps with other particulars; see `is_same_event`."""
+    if abs((before.day - now.day).days) > DISPUTE_WINDOW_DAYS:
+        return False
+    old = _as_entry(before)
+    if old is None or (can_repeat(old.what) and old.day != now.entry.day):
+        return False
+    return is_same_event(old, now.entry, censures) or is_same_event(now.entry, old, censures)
+
+
+def _replacement(
+    before: KnownEvent, lost: list[KnownEvent], late: list[RecordedEvent]
+) -> RecordedEvent | None:
+    """Return the ``late`` event of the same kind and week, if only one of the ``lost`` has it."""
+
+    def is_alike(old: KnownEvent, new: RecordedEvent) -> bool:
+        return abs((old.day - new.day).days) <= WINDOW_DAYS and new.entry.event.kind in old.facts
+
+    rivals = [event for event in late if is_alike(before, event)]
+    is_clear = len(rivals) == 1 and sum(is_alike(item, rivals[0]) for item in lost) == 1
+    return rivals[0] if is_clear else None
+
+
 def _as_entry(known: KnownEvent) -> Entry | None:
     """Return a ``known`` event to compare with; None if its keys are those of another version."""
     try:
@@ -176,8 +202,6 @@ def _as_entry(known: KnownEvent) -> Entry | None:
 
 def _is_corrected(before: KnownEvent, now: RecordedEvent) -> bool:
     """Return whether readers were told other particulars, or its author has moved its day."""
-    if _has_same_reference(before, now) or _has_same_words(before, now):
-        return False
     if now.entry.is_own:  # nobody retypes an event but to correct it
         return True
     old = _as_entry(before)

@@ -8,6 +8,7 @@ from formateur.report.document.sections import evidence_in
 from formateur.report.lead.outlook import Outlook
 from formateur.report.wording.count_evidence import majority_evidence
 from formateur.report.wording.fact_evidence import (
+    caretaker_evidence,
     government_evidence,
     head_evidence,
     holder_evidence,
@@ -67,6 +68,10 @@ def _status(outlook: Outlook) -> str:
     situation = outlook.situation
     if situation.is_led_by_head_of_state:
         return "head_of_state"
+    if situation.tenure in (Tenure.OUTGOING, Tenure.STAND_IN) and situation.cabinet.status:
+        return situation.cabinet.status
+    if situation.tenure is Tenure.OUTGOING and caretaker_evidence(situation):
+        return "caretaker"
     if situation.tenure is not Tenure.FULL_POWERS:
         return situation.tenure.name.lower()
     if situation.state.is_dissolved:
@@ -81,7 +86,8 @@ def _with_candidate(standing: Standing, outlook: Outlook) -> Standing:
     if not (vote and count and vote.whip.vote.leads):
         return standing
     who = Names(outlook.situation).known_person(vote.person)
-    if not (who and count.topic == "vote" and count.seats("for")):
+    is_of_parliament = count.chamber == outlook.situation.composition().chamber
+    if not (who and is_of_parliament and count.topic == "vote" and count.seats("for")):
         return standing
     backers = evidence_in(*(row for row in count.rows if row.side == "for"))
     return standing._replace(

@@ -10,7 +10,7 @@ from pathlib import Path
 from formateur.formatting import format_date, sentence
 from formateur.record.descriptions import describe_event
 from formateur.record.model.event import Entry
-from formateur.record.model.merged_events import MergedEvent
+from formateur.record.model.merged_events import MergedEvent, MergeStatus
 from formateur.record.period import Period
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
@@ -38,6 +38,7 @@ def describe_events(
         situation = at_end_of(polity.period_on(max(entry.day, polity.begins)))
         quoted = _quote(pending.other, situation)
         place = document.locate(document.problem(("events", pending.position), ""))
+        is_paired = pending.status is MergeStatus.PAIRED
         yield MergedEvent(
             document.name,
             pending.position,
@@ -54,6 +55,7 @@ def describe_events(
             ),
             entry.event.reference,
             old_file="" if place.file == document.name else place.file,
+            twin=pending.other.event.reference if pending.other and is_paired else "",
         )
 
 

@@ -31,8 +31,11 @@ briefing-status = { $status ->
     [supported] minority, with outside support
     [minority] minority
     [dissolved] awaits an election
-    [outgoing] caretaker
-    [stand_in] acting or caretaker
+    [caretaker] caretaker
+    [acting] acting
+    [junta] junta
+    [outgoing] stays on meanwhile
+    [stand_in] without full powers
     [appointed] appointed, not yet confirmed
     [head_of_state] head of state
    *[other] { "" }

@@ -4,14 +4,14 @@ Each form carries the briefing as its editor saw it, so that only their own chan
 """
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import count, zip_longest
 
 from pydantic import ValidationError
 
-from formateur.editing.briefing_edits import describe_fields
+from formateur.editing.briefing_edits import with_values
 from formateur.errors import FormateurError
 from formateur.questions.briefing_questions import MAX_DAYS, is_place_name
 from formateur.spelling import fold_text
@@ -20,11 +20,10 @@ from formateur.storage.briefings import (
     SavedBriefing,
     is_briefing_name,
     is_saved_briefing,
+    plain_text,
     read_briefing,
 )
-from formateur.storage.formats.yaml_reader import CONTROL
 
-LINE_BREAK = re.compile("\r\n|[\r\x0b\x0c\x85\u2028\u2029]")  # as pasted from other programs
 MAX_NAME_LENGTH = 40
 
 
@@ -36,8 +35,7 @@ class TypedForm:
 
     def all(self, control: str) -> list[str]:
         """Return each value of a ``control`` as text, without the characters that are none."""
-        texts = (LINE_BREAK.sub("\n", text) for text in self.values.get(control, ()))
-        return [CONTROL.sub(" ", text).strip() for text in texts]
+        return list(map(plain_text, self.values.get(control, ())))
 
     def __getitem__(self, control: str) -> str:
         return next(iter(self.all(control)), "")
@@ -67,7 +65,7 @@ def with_settings(form: TypedForm, seen: SavedBriefing | None, today: date) -> S
     values["countries"] = list(dict.fromkeys([*kept, *places]))
     values["rating_name"] = form["rating_name"] or None
     values["scale"] = [label.strip() for label in re.split("[,;]", form["scale"]) if label.strip()]
-    typed = _validated(seen.revised if seen else SavedBriefing, values)
+    typed = with_values(seen, **values)
     is_new_start = seen is None or typed.since != seen.since
     if is_new_start and typed.since and not 0 < (today - typed.since).days <= MAX_DAYS:
         raise FormateurError("for the first issue, give a day of the past year, before today")
@@ -94,20 +92,11 @@ def with_notes(form: TypedForm, last: Issue | None, today: date) -> SavedBriefin
             raise FormateurError(f"give the day of “{text}”")
         if text:  # to empty it is to delete the date
             dates.append({"date": day, "country": place or None, "text": text})
-    typed = _validated(seen.revised, {"ratings": ratings, "comments": comments, "dates": dates})
+    typed = with_values(seen, ratings=ratings, comments=comments, dates=dates)
     for item in typed.dates:
         if item.date < today and item not in seen.dates:
             raise FormateurError(f"the day of “{item.text}” has passed; give a date to come")
     return typed
-
-
-def _validated(build: Callable[..., SavedBriefing], values: Mapping[str, object]) -> SavedBriefing:
-    try:
-        return build(**values)
-    except ValidationError as error:
-        first = error.errors()[0]
-        field = describe_fields([tuple(map(str, first["loc"][:2]))])
-        raise FormateurError(f"{field}: {first['msg'].removeprefix('Value error, ')}") from None
 
 
 def name_for(briefing: SavedBriefing) -> str:
