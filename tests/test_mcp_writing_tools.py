@@ -115,8 +115,19 @@ def test_a_date_to_come_is_saved_and_makes_the_record_no_newer() -> None:
 
 
 def test_what_is_overdue_is_listed() -> None:
-    assert "A vote was called" in call("overdue", place="Sweden").content[0].text
-    assert "A mandate was due" in call("overdue", place="Israel").content[0].text
+    vote, mandate = (call("overdue", place=name).content[0].text for name in ("Sweden", "Israel"))
+    assert "was called to" in vote
+    assert "Failed: formateur add sweden" in vote
+    assert "mandate to form a government was due" in mandate
+    assert "Ran out: formateur add israel" in mandate
+
+
+@pytest.mark.parametrize("source", ["", " ", "me", None])
+@pytest.mark.parametrize("event", [{"kind": "complete"}, "Nothing else has happened"])
+def test_an_assistant_cannot_vouch_without_a_source(event: Any, source: str | None) -> None:
+    typed = {"kind": "sentence", "text": event} if isinstance(event, str) else event
+    sent = {"day": "2025-12-20", "event": typed, "source": source}
+    assert call("preview_events", place="Austria", events=[sent]).is_error
 
 
 @pytest.mark.parametrize("tool", ["brief", "why", "what_if", "coalitions", "forecast", "events"])

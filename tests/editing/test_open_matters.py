@@ -15,6 +15,7 @@ from formateur.cli import run
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.form_values import as_form
 from formateur.editing.open_matters import OpenMattersError
+from formateur.editing.outcomes import possible_outcomes
 from formateur.editing.typed_events import NothingElse, RecordEvent, TypedEvent
 from formateur.errors import FormateurError
 from formateur.mcp.inputs import SourcedEvent
@@ -22,7 +23,6 @@ from formateur.mcp.keeper import Keeper
 from formateur.record.catalog.library import RECORD_DATE, user_record
 from formateur.record.events.governments import MatterKind
 from formateur.report.listings.stale import passed_dates
-from formateur.web.server.forms.event_forms import form_for_date
 from helpers.samples import POLITIES
 
 NOTHING, SOURCE = "Nothing else has happened", "https://example.org/week"
@@ -59,7 +59,7 @@ def test_whatever_the_inbox_awaits_is_asked_for_and_can_be_denied(place: str) ->
     if not due:
         assert asked(place, RECORD_DATE + timedelta(days=30)) == []
         return
-    assert all(form_for_date(item, latest, date.max) for item in due)
+    assert all(possible_outcomes(item.matter, latest, date.max) for item in due)
     first = min(item.day for item in due)
     day = max(first, RECORD_DATE) + timedelta(days=1)
     answers = asked(place, day)

@@ -99,13 +99,16 @@ def add(
         ),
     ],
     source: Annotated[
-        str,
+        str | None,
         typer.Option(
             "--source",
             metavar="URL",
-            help="Its source: a web address, a headline, or the id of a source on record.",
+            help=(
+                "Its source: a web address, a headline, or the id of a source on record. "
+                'Only "Nothing else has happened" needs none.'
+            ),
         ),
-    ],
+    ] = None,
     date: Annotated[
         str | None,
         typer.Option("--date", metavar="DATE", help="The day of the event. Default: today."),
@@ -170,11 +173,8 @@ def add(
     name = find_period(place_name, day)[0]
     fields = _parse_settings(settings or [])
     publication = parse_date_option(published, "--published")
-    citation = {
-        "url": source,
-        "title": title,
-        "date": publication.isoformat() if publication else None,
-    }
+    details = {"title": title, "date": publication.isoformat() if publication else None}
+    citation = {"url": source, **details} if source or title or published else None
     propose_text = partial(
         propose_event, name, day, source=citation, extra_keys=fields, today=today(), overlay=overlay
     )

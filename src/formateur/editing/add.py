@@ -24,7 +24,7 @@ from formateur.editing.doubts import Doubt, find_doubts
 from formateur.editing.elections import complete_election, place_new_lists, unplaced_lists
 from formateur.editing.file_entries import explicit_entry
 from formateur.editing.newer_counts import as_newer_count, is_next_count
-from formateur.editing.open_matters import OpenMattersError, require_outcomes
+from formateur.editing.open_matters import OpenMattersError, require_due, require_outcomes
 from formateur.editing.party_matching import NEW_MARK
 from formateur.editing.renaming import NewName, find_new_names, with_new_names
 from formateur.editing.typed_events import ElectionResult, RecordEvent, TypedEvent
@@ -52,6 +52,7 @@ from formateur.record.state.situation_parts import Lapse, decides_on
 from formateur.spelling import fold_text
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import unique_name, validate_event
+from formateur.storage.inbox import newer_reports
 from formateur.storage.overlays.identities import renamed_situation
 from formateur.syntax.oaths import complete_government, complete_tenure
 from formateur.syntax.parser import ParsedSentence, build_event, parse_free_text
@@ -103,7 +104,7 @@ def propose_event(
     name: str,
     day: date,
     sentence: str | TypedEvent,
-    source: Mapping[str, str | None],
+    source: Mapping[str, str | None] | None,
     extra_keys: Mapping[str, str | None] | None = None,
     *,
     today: date,
@@ -127,6 +128,7 @@ def propose_event(
     source
         ``url`` is an address, a headline, or the id of a source on record. ``title``, ``publisher``
         and ``date`` describe a new source. Without an address, ``file`` names the user's table.
+        None if a person vouches that nothing else has happened, which alone needs no source.
     extra_keys
         Further keys of the entry, such as ``id``, ``confidence``, ``note`` or ``firmness``. Those
         that are None are left out.
@@ -187,7 +189,7 @@ class _EventRequest:
     """All that `propose_event` is told beside the event and its day."""
 
     draft: FileDraft
-    source: Mapping[str, str | None]
+    source: Mapping[str, str | None] | None
     given_keys: Mapping[str, str]
     new_lists: Mapping[str, str]
     ends: Collection[str]
@@ -249,13 +251,22 @@ class _EventRequest:
     ) -> Addition:
         """Return the events as the file will have them, with their source and whoever is new."""
         day, draft = before.day, self.draft
-        source_id, new_source = _resolve_source(draft.sources_on(day), day, self.source)
+        citation: Data = {}
+        new_source: Data = {}
+        if self.source is not None:
+            source_id, new_source = _resolve_source(draft.sources_on(day), day, self.source)
+            citation["sources"] = [source_id]
+        elif not all("complete" in event for event in parsed.events):
+            raise FormateurError(
+                "--source: it is missing; give an address such as https://… or a whole headline. "
+                "Only “Nothing else has happened” needs none"
+            )
         # Merging may have renamed or left out what the file has.
         taken = [item.get("commits", item).get("id") for item in draft.written if not original]
         events = []
         for event in parsed.events:
             entry = explicit_entry(wording, event, self.given_keys, before, taken)
-            events.append({**entry, "sources": [source_id]})
+            events.append(entry | citation)
         return Addition(events, *_definitions(parsed, before), new_source)
 
     def _checked(
@@ -269,6 +280,8 @@ class _EventRequest:
         for fields in parsed.events:
             if isinstance(event := build_event(fields, before.day).what, CompleteRecord):
                 require_outcomes(event, before)
+        if label := self.given_keys.get("outcome_of"):
+            require_due(label, before)
         try:
             checked, doubts = _check_with_endings(self.draft, addition, before.day, self.ends)
         except RecordError as error:
@@ -278,6 +291,7 @@ class _EventRequest:
             *_office_hints(parsed, checked),
             *describe_staying(checked.before, checked.after),
             *_ending_hints(checked),
+            *_report_hints(parsed, checked),
             *_new_warnings(checked.before, checked.after),
         )
         return Proposal(
@@ -347,6 +361,15 @@ def _ending_hints(checked: CheckedAddition) -> Iterator[str]:
     for span in before.disputes:
         if not span.until and span.dispute not in still_open:
             yield f"It ends the dispute over {span.dispute.about}."
+
+
+def _report_hints(parsed: ParsedSentence, checked: CheckedAddition) -> Iterator[str]:
+    """Say how many reports leave the inbox unread because nothing else is said to have happened."""
+    if "complete" not in parsed.events[0]:
+        return
+    before, after = (newer_reports(day.polity) for day in (checked.before, checked.after))
+    if gone := len(before) - len(after):
+        yield f"It takes {count(gone, 'unchecked report')} out of the inbox."
 
 
 def _describe_lapse(lapse: Lapse, after: Situation) -> str:

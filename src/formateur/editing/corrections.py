@@ -34,7 +34,8 @@ from formateur.storage.overlays.pairing import (
 
 # If a correction changes one of these fields, the original's details are about somebody else.
 SUBJECT_FIELDS = ("head", "who", "whom", "candidate", "step", "outcome", "by", *COMMITMENTS)
-LASTING_KEYS = ("id", "terms", "note", "news", "turning_point", "names")  # beside an event's kind
+# Beside an event's kind.
+LASTING_KEYS = ("id", "terms", "note", "news", "turning_point", "names", "outcome_of")
 EVIDENCE_KEYS = ("basis", "confidence")
 
 
@@ -271,8 +272,8 @@ def _keep_evidence(entry: Data, original: Original) -> None:
     for key in EVIDENCE_KEYS:
         if key in data:
             entry.setdefault(key, data[key])
-    if original.indices:
-        entry["sources"] = [*dict.fromkeys([*old.sources, *entry["sources"]])]
+    if original.indices and old.sources:
+        entry["sources"] = [*dict.fromkeys([*old.sources, *entry.get("sources", ())])]
 
 
 def _take_over_details(entry: Data, old: Event, situation: Situation) -> list[str]:

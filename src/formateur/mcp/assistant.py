@@ -41,6 +41,7 @@ from formateur.report.document.reports import Report
 from formateur.report.document.sections import Quotations, Table, cite
 from formateur.report.listings.newer_reports import with_newer_reports
 from formateur.report.listings.stale import stale_report
+from formateur.report.listings.todo import question_sections, todo_list, todo_report
 from formateur.report.profiles.directory import Directory, find_entities
 from formateur.report.profiles.latest_entries import entries_in_situation, entries_report
 from formateur.report.profiles.listings import polity_listing, profile_address
@@ -48,6 +49,7 @@ from formateur.report.profiles.profile_report import SubjectProfile
 from formateur.report.timeline.event_list import events_report
 from formateur.scenarios.scenario import Scenario
 from formateur.spelling import normalize_name
+from formateur.storage.briefings import read_briefing
 from formateur.storage.files import load_or_library
 from formateur.storage.lookup import find_in_library
 from formateur.web.addresses import day_page, page_address, place_of, published_days, year_address
@@ -273,14 +275,18 @@ class Assistant:
         )
         return _result(report)
 
-    def overdue(self, place: str = "") -> Result:
-        """The inbox: newer reports, and dates that have passed with no outcome on record.
-
-        Without a place: in the whole world, with the governments that are awaited.
-        """
+    def overdue(self, place: str = "", briefing: str = "") -> Result:
+        """The inbox of a place, a saved briefing or the world: reports, passed dates, answers."""
+        if place and briefing:
+            raise FormateurError("briefing does not go with place: give one of them")
+        if briefing:
+            saved = read_briefing(briefing)
+            return _result(todo_report(saved.countries, today(), saved.title))
         names = [polity_named(place)] if place else library_polities()
         report = stale_report(map(load_or_library, names), today(), is_brief=not place)
-        return _result(report)
+        lead, *listed = report.sections
+        answers = question_sections(todo_list(names, today()))
+        return _result(replace(report, sections=(lead, *answers, *listed)))
 
     def event_schema(self, kind: str = "", place: str = "", day: dt.date | None = None) -> str:
         """The JSON schema of one kind of event for what_if; without a kind, all kinds.

@@ -96,7 +96,7 @@ def complete_until(polity: Polity) -> dt.date:
 
 
 def newer_reports(polity: Polity) -> list[NewsReport]:
-    """Return the reports after `complete_until` that await an editor, the newest first.
+    """Return the reports since `complete_until` that await an editor, the newest first.
 
     A report leaves when it is dismissed, or when an added event cites its address. Undated
     reports come last.
@@ -112,7 +112,9 @@ def newer_reports(polity: Polity) -> list[NewsReport]:
     inbox, last_day, cited = read_inbox(polity.id), complete_until(polity), _cited_addresses(polity)
     waiting = []
     for report in reversed(inbox.reports):
-        if report.day > last_day and report.id not in inbox.dismissed and report.url not in cited:
+        # Somebody who checked in the morning has not vouched for the afternoon's news.
+        is_newer = report.day >= last_day and report.day > polity.file.as_of
+        if is_newer and report.id not in inbox.dismissed and report.url not in cited:
             waiting.append(report)
     return sorted(waiting, key=lambda report: (report.is_dated, report.day), reverse=True)
 

@@ -327,6 +327,8 @@ class Event(FrozenModel):
     """stated, reported, or inferred (our reading). A commitment has this among its own keys."""
     terms: tuple[DealTerm, ...] = ()
     """The main terms of the deal that it records, as they were public on its day."""
+    outcome_of: Text | None = None
+    """The date to come whose outcome it is, by what that is called: the provincial elections."""
     seen: Day | None = None
     """In an overlay: the last day of the library's record when this was added."""
     keep: Bool | None = None
@@ -371,7 +373,8 @@ class Event(FrozenModel):
     def _check_sourced(self) -> Event:
         # Who is not in the cabinet may be taken for its opposition without any report.
         is_deduced = self.kind == "side" and self.basis == "inferred"
-        if not (self.sources or self.unchecked is True or is_deduced):
+        is_vouched = self.kind == "complete"  # no report says that nothing has happened
+        if not (self.sources or self.unchecked is True or is_deduced or is_vouched):
             raise ValueError("has no source; name at least one, or write unchecked: true")
         return self
 
@@ -444,6 +447,11 @@ class Event(FrozenModel):
     def is_unchecked(self) -> bool:
         """True if any of its fields is unchecked."""
         return bool(self.unchecked)
+
+    @property
+    def author(self) -> str | None:
+        """Who entered it, for an answer to name. Who vouched for a quiet week is never named."""
+        return self.entered.by if self.entered and self.kind != "complete" else None
 
     @property
     def day(self) -> dt.date:
@@ -622,9 +630,10 @@ class Entry:
 
     @property
     def is_note(self) -> bool:
-        """True for a remark, or an added date to come, that is not marked as news."""
+        """True for a remark, or an added date to come, that is neither news nor an outcome."""
         is_added_date = self.is_added and self.what.is_diary_date
-        return (self.what.IS_NOTE or is_added_date) and not self.event.news
+        is_marked = self.event.news or self.event.outcome_of
+        return (self.what.IS_NOTE or is_added_date) and not is_marked
 
     @property
     def is_background(self) -> bool:

@@ -350,6 +350,9 @@ class StateBuilder:
             self.introduce_parties(entry)
         if is_from_formation or entry.event.kind == "government":
             self._drop_reached_dates(entry.day)
+        for key, dated in list(self.schedule.items()):
+            if entry.event.outcome_of == getattr(dated.what, "label", ""):
+                del self.schedule[key]
         has_steps = self.gap.last_step is not None and not self.gap.follows_record(entry.day)
         if has_steps and not self.tenure.awaits_government:
             self.gap = self.gap.after_wait(entry.day)

@@ -5,19 +5,28 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from formateur.editing.open_matters import OpenMatter, last_event_day, open_matters
+from formateur.constitution.step_text import acting_body, verb_phrase
+from formateur.editing.open_matters import (
+    OpenMatter,
+    id_of_date,
+    label_of_test,
+    last_event_day,
+    open_matters,
+)
 from formateur.formatting import capitalize
 from formateur.record.derived.completeness import unconfirmed_since
-from formateur.record.events import Election, Scheduled, SeatsHeld
+from formateur.record.events import ConfidenceVote, Election, Scheduled, SeatsHeld
 from formateur.record.model.event import Entry
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
+from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import Sitting
 from formateur.report.document.messages import as_heading, format_day, phrase, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.listings.newer_reports import all_reports_section
 from formateur.report.parts.upcoming import deadline_task
+from formateur.report.wording.naming import Names
 from formateur.storage.files import load_or_library
 from formateur.storage.inbox import item_id, read_inbox
 from formateur.storage.polity_cache import cached_for_polity
@@ -28,30 +37,45 @@ Tasks = Iterator[tuple[date, str]]
 
 
 class PassedDate(NamedTuple):
-    """A date without an outcome. ``kind`` is ``vote``, ``mandate``, ``deadline`` or what is due."""
+    """An `OpenMatter` with its id in the inbox, and the question that it raises."""
 
     id: str
     day: date
     kind: str
     question: str
+    matter: OpenMatter
 
 
 def passed_dates(latest: Situation, today: date) -> Iterator[PassedDate]:
-    """Yield the dates and the called vote that have passed with nothing on record since."""
+    """Yield the dates and the called votes that have passed without an outcome, oldest first."""
     return (as_passed_date(matter, latest) for matter in open_matters(latest, today))
 
 
 def as_passed_date(matter: OpenMatter, latest: Situation) -> PassedDate:
     """Return a ``matter`` as the inbox has it, with its id and its question."""
     day, kind, what = matter
-    if isinstance(what, Scheduled):
-        question = phrase("stale-date", event=what.label)
-        return PassedDate(item_id(day, kind, what.title), day, kind, question)
-    if isinstance(what, Sitting):
-        return PassedDate(item_id(day, what.step), day, kind, phrase("stale-vote"))
-    task = deadline_task(what.id, latest.procedure)
-    question = phrase("stale-deadline", task=task, is_mandate=kind == "mandate")
-    return PassedDate(item_id(day, task), day, kind, question)
+    procedure, names = latest.procedure, Names(latest)
+    match what:
+        case Scheduled():
+            is_general = kind == "election" and not what.title
+            label = phrase("stale-election") if is_general else what.label
+            key, question = id_of_date(what), phrase("stale-date", event=label)
+        case ConfidenceVote():
+            label = label_of_test(what)
+            key, question = item_id(day, label), phrase("stale-date", event=label)
+        case Sitting():
+            task = verb_phrase(procedure, what.step, names.known_person(what.candidate))
+            question = phrase("stale-vote", body=acting_body(procedure, what.step), task=task)
+            key = item_id(day, what.step)
+        case HeldVote():
+            question = phrase("stale-oath", who=names.known_person(latest.designated_head))
+            key = item_id(day, kind)
+        case _:
+            task, mandate = deadline_task(what.id, procedure), latest.state.mandate
+            key, question = item_id(day, task), phrase("stale-deadline", task=task)
+            if mandate and kind == "mandate":
+                question = phrase("stale-mandate", who=names.known_person(mandate.nominee))
+    return PassedDate(key, day, kind, question, matter)
 
 
 def undismissed_dates(latest: Situation, today: date) -> Tasks:
@@ -126,7 +150,7 @@ def old_counts(latest: Situation, today: date) -> Tasks:  # noqa: ARG001 - as th
     for entry in sorted(entries.values(), key=lambda entry: entry.day):
         if isinstance(entry.what, Election | SeatsHeld):
             by_chamber[getattr(entry.what, "chamber", "lower")] = entry
-    last_event = last_event_day(latest)
+    last_event = last_event_day(latest.entries)
     for chamber, entry in by_chamber.items():
         if not getattr(entry.what, "seats", None):
             yield entry.day, phrase("stale-no-seats", chamber=chamber)
@@ -150,7 +174,7 @@ def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = Fa
     --------
     >>> import formateur as fm
     >>> stale_report([fm.load("Germany")], date(2030, 1, 1)).table("passed").rows[0]["to_do"]
-    'The presidential election was due. What came of it?'
+    'What came of the presidential election?'
     """
     latest = {polity.name.removeprefix("the "): polity.on(polity.ends) for polity in polities}
     kinds = {"passed": undismissed_dates, "open": open_formations}

@@ -255,7 +255,8 @@ def authors_of(situation: Situation) -> str | None:
             continue
         if not (entry.event.entered and is_shared()):
             return None
-        authors.add(entry.event.entered.by)
+        if entry.event.author:
+            authors.add(entry.event.author)
     return join_list(sorted(authors)) if authors else None
 
 

@@ -145,7 +145,7 @@ def _event_item(situation: Situation, entry: Entry, aspect: Aspect) -> EvidenceI
         subject=Names(situation).parties(terms.by) if terms and is_doubted else None,
         is_assumed=entry.is_own,
         is_from_library=situation.polity.is_in_library and not entry.is_own,
-        added_by=event.entered.by if event.entered and entry.is_own and is_shared() else None,
+        added_by=event.author if entry.is_own and is_shared() else None,
     )
 
 

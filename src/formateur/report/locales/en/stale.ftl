@@ -12,12 +12,18 @@ stale-kind = { $kind ->
     [counts] Seats that are missing, or older than the last event
    *[unread] Not read up on for three months
 }
-stale-date = { $event } was due. What came of it?
-stale-vote = A vote was called. How did it go?
-stale-deadline = { $is_mandate ->
-    [yes] A mandate was due to expire. What came of it?
-   *[no] The deadline for { $task } has passed. Was it met?
-}
+stale-date = What came of { $event }?
+stale-election = the parliamentary election
+stale-vote = { $body } was called to { $task }. How did it go?
+stale-mandate = { $who ->
+    [none] A
+   *[other] { POSSESSIVE($who) }
+} mandate to form a government was due to expire. What came of it?
+stale-deadline = The deadline for { $task } was up. Was it met?
+stale-oath = { $who ->
+    [none] A new government has won its vote. Has it
+   *[other] { $who } has won the vote. Has the government
+} taken office?
 stale-open = A new government was still awaited. What has happened since?
 stale-chamber = { $chamber ->
     [upper] the second chamber
@@ -26,6 +32,30 @@ stale-chamber = { $chamber ->
 stale-no-seats = The seats of { stale-chamber } are not on record.
 stale-count = The seats of { stale-chamber } are older than the event of { $date }.
 stale-unread = Who governs, and with whom?
+
+## Bringing some countries up to date.
+
+stale-attention = { $number ->
+    [0] { $total ->
+        [1] This country is up to date.
+       *[other] All { $total } countries are up to date.
+    }
+    [1] { $total ->
+        [1] This country needs
+       *[other] 1 of { $total } countries needs
+    } your attention.
+   *[other] { $number } of { $total } countries need your attention.
+}
+stale-answer = { $label }: { $command ->
+    [none] in the inbox of formateur serve
+   *[other] { $command }
+}
+stale-later = { $number ->
+    [1] One more question follows
+   *[other] { $number } more questions follow
+} your answer.
+stale-checks = Has anything happened here? If you have read the news, say so
+stale-check = { $name }, known to { $date }: { $command }
 
 ## News reports that are not in the record. No message says that there are none.
 
