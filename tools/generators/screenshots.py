@@ -19,10 +19,23 @@ from PIL import Image
 from playwright.sync_api import Browser, Locator, Page, sync_playwright
 from server_load import AUTHORIZATION, running
 
+import formateur as fm
+from formateur.storage.briefings import briefing_file
+from formateur.storage.formats.atomic_write import save_with_folders
 from helpers.real_services import Holder, rate_limited, sparql_engine
 
 FOLDER = Path(__file__).resolve().parents[2] / "docs" / "images"
 RESULT = {"Isamaa": 31, "Centre Party": 22, "Reform Party": 18, "Social Democrats": 16, "EKRE": 14}
+SAMPLE_BRIEFING = """
+title: Government watch
+subtitle: A sample, with invented ratings
+since: 2026-11-15
+countries: [Iraq, Israel, France, Sweden, Germany, Netherlands, Japan, Thailand, Romania, Kosovo,
+  Spain, India]
+ratings: {Israel: High, France: High, Romania: High, Spain: High, Sweden: Moderate, Iraq: Moderate,
+  Kosovo: Moderate, Netherlands: Moderate, Thailand: Moderate, Germany: Low, Japan: Low, India: Low}
+dates: [{date: 2027-03-17, country: Netherlands, text: Provincial elections}]
+"""
 WIDTH = 1100  # CSS pixels
 SCALE = 1.5
 TIMEOUT_MS = 120_000  # the home page of a fresh clone reads the whole library
@@ -175,6 +188,20 @@ def take_other_pictures(page: Page, site: str, folder: Path) -> None:
     save_between(page, "header", "#result figure", folder / "compare.png")
 
 
+def picture_briefing(browser: Browser, folder: Path) -> None:
+    """Save the first page of a briefing whose ratings are invented."""
+    with tempfile.TemporaryDirectory() as home, patch.dict(os.environ, FORMATEUR_HOME=home):
+        save_with_folders(briefing_file("sample"), SAMPLE_BRIEFING)
+        document = fm.briefing("sample", date="2026-11-29").to_bytes("html").decode()
+    with browser.new_page(
+        viewport={"width": 900, "height": 600}, device_scale_factor=SCALE
+    ) as page:
+        page.set_content(document)
+        legend = page.get_by_text("Ratings are the author").bounding_box()
+        clip = {"x": 0, "y": 0, "width": 900, "height": legend["y"] + legend["height"] + 12}
+        save(page.screenshot(clip=clip, full_page=True), folder / "briefing.png")
+
+
 @contextmanager
 def local_services() -> Iterator[None]:
     """Stand in for Wikidata, which knows Estonia's head, and for a Wikipedia without pages."""
@@ -205,6 +232,7 @@ def take_all(browser: Browser, folder: Path) -> None:
         enter_formation(page, folder)
         count_and_save(page, folder)
         take_other_pictures(page, site, folder)
+    picture_briefing(browser, folder)
 
 
 if __name__ == "__main__":

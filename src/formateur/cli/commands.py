@@ -34,9 +34,13 @@ COMMANDS: Mapping[str, Mapping[str, Callable[..., object]]] = {
         "forecast": ask.forecast,
         "timeline": history.timeline,
         "list": listing.list_library,
-        "briefing": briefing_command.briefing,
     },
-    "Show": {"serve": show.serve, "page": show.page, "mcp": show.mcp},
+    "Show": {
+        "briefing": briefing_command.briefing,
+        "serve": show.serve,
+        "page": show.page,
+        "mcp": show.mcp,
+    },
     "Keep the record": {
         "add": add_command.add,
         "new": new_command.new,

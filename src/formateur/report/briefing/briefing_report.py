@@ -117,11 +117,17 @@ class BriefingDraft:
 
     def _points(self) -> Chronology:
         focus = [part for part in self.ranked if part.is_in_focus][:MAX_POINTS]
-        lines = [DatedLine(None, "", part.points, part.name) for part in focus]
+        lines = [DatedLine(None, "", part.points, self._dated_name(part)) for part in focus]
         if not lines and not all(part.is_unchecked for part in self.parts):
             is_checked = all(part.known_to == self.day for part in self.parts)
             lines = [DatedLine(None, "", (say_note("briefing-quiet", is_checked=is_checked),))]
         return Chronology("points", "", tuple(lines))
+
+    def _dated_name(self, part: CountryPart) -> str:
+        """Name a country, with the day of its state of play if that may well be over."""
+        if part.as_of == self.day or not (part.is_unchecked or part.unanswered):
+            return part.name
+        return phrase("briefing-as-of", place=part.name, date=format_day(part.as_of, self.day))
 
     def _warnings(self) -> Iterator[Sentence]:
         """Say where silence means nothing, and whose news rests on no reliable source."""
@@ -132,6 +138,7 @@ class BriefingDraft:
                 places=join(part.name_in_sentence for part in unchecked) if is_named else None,
                 number=len(unchecked),
                 total=len(self.parts),
+                is_all=len(unchecked) == len(self.parts),
             )
         if weak := [part.name_in_sentence for part in self.ranked if _has_weak_news(part)]:
             yield say_note("briefing-unreliable", places=join(weak))

@@ -71,6 +71,8 @@ class CountryPart:
     ----------
     known_to
         The day up to which somebody has checked its record. An event alone does not move that.
+    as_of
+        The day of which its lead speaks: the last with an event or a check.
     points
         Its sentences on the first page; empty unless it is in focus.
     lead, body
@@ -93,6 +95,7 @@ class CountryPart:
     name_in_sentence: str
     since: date
     known_to: date
+    as_of: date
     standing: Standing
     points: tuple[Sentence, ...]
     lead: Lead
@@ -158,6 +161,7 @@ def country_part(polity: Polity, since: date, day: date, known: KnownRecord | No
         polity.name,
         since,
         min(complete_until(polity), day),
+        situation.day,
         find_standing(outlook),
         points,
         lead,

@@ -1,16 +1,20 @@
 ### A briefing on several countries. Its reader is not its author, so nothing here says "you".
 
 briefing-period = { $first } to { $last }
+briefing-as-of = { $place }, as of { $date }
 briefing-quiet = { $is_checked ->
     [yes] No change is on record for this period.
    *[no] No change is on record for the days that were checked.
 }
 briefing-unchecked = { $places ->
-    [none] { $number } of the { $total } countries were not checked for this period,
+    [none] { $is_all ->
+        [yes] None of the { SPELL($total) } countries was checked for this period,
+       *[no] { SPELL($number) } of the { SPELL($total) } countries were not checked for this period,
+    }
    *[other] The record of { $places } was not checked for this period,
 } so silence there is no sign of calm.
 briefing-unreliable = Some of the news from { $places } rests on no reliable source.
-briefing-legend-seats = Seats are those of the cabinet's parties, or those declared for a candidate.
+briefing-legend-seats = Seats are the cabinet's, with any support from outside it below; or a candidate's.
 briefing-legend-ratings = Ratings are the author's own.
 briefing-legend-unverified = { $mark } Not verified.
 briefing-legend-own = { $mark } Added by the author, or worked out from that.
@@ -45,7 +49,7 @@ briefing-no-leader = { $status ->
    *[other] Not on record
 }
 briefing-seats-for = for { $who }
-briefing-seats-outside = +{ $seats } outside support
+briefing-seats-outside = +{ $seats } outside
 briefing-change = { $kind ->
     [unanswered] Outcome not on record
     [correction] A correction to an earlier issue
