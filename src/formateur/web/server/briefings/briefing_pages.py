@@ -90,9 +90,9 @@ class RefusedForm:
         return SavedBriefing.model_validate(values)
 
 
-def address_of(page: str, name: str, **more: str) -> str:
+def address_of(page: str, name: str) -> str:
     """Return the address of a briefing's ``page``, such as ``briefing-issue``."""
-    return f"{page}.html?{urlencode({'name': name, **more})}"
+    return f"{page}.html?{urlencode({'briefing' if page == 'inbox' else 'name': name})}"
 
 
 def digest_of_issue(draft: BriefingDraft) -> str:

@@ -5,7 +5,7 @@ from contextlib import suppress
 from functools import partial
 from http import HTTPStatus
 from typing import Annotated, Literal
-from urllib.parse import quote, urlencode
+from urllib.parse import quote
 
 from fastapi import APIRouter, Depends, Form, HTTPException, Query, Request, Response
 from fastapi.responses import HTMLResponse
@@ -51,6 +51,7 @@ from formateur.web.views.follow_page import feed_of_several
 
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 FILE_TYPES = {"json": api.JSON, "docx": WORD, "html": "text/html", "md": "text/markdown"}
+STEPS = ("inbox", "briefing", "briefing-issue", "briefing-settings")
 # A document has its styles written in, and loads nothing.
 DOCUMENT_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'"
 
@@ -145,7 +146,7 @@ async def save_briefing_settings(form: Typed, author: Editor, name: Name = "") -
         except (FormateurError, OSError) as error:
             refused = RefusedForm(form, error)
             return pages.settings_page(name, refused.seen if seen else None, (), refused)
-        return redirect(f"inbox.html?{urlencode({'briefing': name or new_name})}")
+        return redirect(address_of("inbox", name or new_name))
 
     return respond(await in_thread(save))
 
@@ -178,7 +179,8 @@ async def save_briefing_notes(
             draft = await draft_issue(request, await _plan(name), PATIENCE_SECONDS)
         page = partial(pages.notes_page, name, refused.seen, last, day, draft, refused)
         return respond(await in_thread(page))
-    return respond(redirect(address_of("briefing-issue", name)))
+    step = form["then"] if form["then"] in STEPS else "briefing-issue"
+    return respond(redirect(address_of(step, name)))
 
 
 @routes.get("/briefing-issue.html", response_class=HTMLResponse)
