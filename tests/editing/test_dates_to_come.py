@@ -56,7 +56,11 @@ def all_but_the_date(polity: fm.Polity, today: date) -> dict[str, object]:
 @pytest.mark.costly
 @pytest.mark.parametrize("delay_days", [0, 40])
 @pytest.mark.parametrize("place", POLITIES)
-def test_a_date_to_come_changes_nothing_but_that_date(place: str, delay_days: int) -> None:
+def test_a_date_to_come_changes_nothing_but_that_date(
+    place: str, delay_days: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # Any further sentence may push background out of a text that has to fit one screen.
+    monkeypatch.setattr("formateur.report.answers.brief.MAX_LINES", 1000)
     before = fm.load(place)
     entered = before.ends + timedelta(days=delay_days)
     due = entered + timedelta(days=5)
