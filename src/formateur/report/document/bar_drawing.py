@@ -89,10 +89,17 @@ def _parties(row: SeatRow, count: SeatCount) -> Iterator[tuple[str, int, str]]:
     for party in row.parties:
         if count.members * SMALLEST_PARTY <= party.seats <= rest:
             # Where nobody takes a side, the colours are free for the parties.
-            own_color = legible_color(party.color) if count.is_plain else None
+            own_color = _tint(party.color) if count.is_plain else None
             yield party.name, party.seats, own_color or fill
             rest -= party.seats
     yield "" if row.parties else row.label, rest, fill
+
+
+def _tint(color: str | None) -> str | None:
+    """Return a party's ``color`` so light that its name can be read on it."""
+    if (legible := legible_color(color)) is None:
+        return None
+    return "#" + bytes(value + (255 - value) // 3 for value in bytes.fromhex(legible[1:])).hex()
 
 
 def _fitted(cell: BarCell, shrinkage: float) -> BarCell:

@@ -43,6 +43,7 @@ from formateur.report.document.sections import (
 BRIEFING_STYLES = {
     "subtitle": "Subtitle",
     "warning": "Warning",
+    "overview": "Overview",
     "legend": "Legend",
     "dateline": "Dateline",
     "comment": "Comment",
@@ -76,6 +77,7 @@ class Grid(NamedTuple):
     widths: list[float]
     is_numeric: list[bool]
     bars: Sequence[tuple[float, str]] = ()
+    style: str = "Table Text"
 
 
 Block = Paragraph | Grid | BarDrawing
@@ -166,9 +168,9 @@ class Flattener:
             for row in rows:
                 yield from _paragraph("Table Text", _row_in_words(heads, row))
             return
-        cells = []
+        cells, style = [], self._style(table.topic, "Table Text")
         for first, *others in rows:
-            name = _in_bold(first) if table.topic == "overview" else first
+            name = _in_bold(first) if style == "Overview" else first
             cells.append([_typeset(name), *map(_typeset, others)])
         bars = []
         if table.bar:
@@ -176,7 +178,7 @@ class Flattener:
             for values in table.display_rows or table.rows:
                 length = values.get(f"{table.bar}_bar", values[table.bar])
                 bars.append((length, legible_color(values.get("color")) or GREEN))
-        yield Grid(heads, cells, widths, numeric_columns(texts), bars)
+        yield Grid(heads, cells, widths, numeric_columns(texts), bars, style)
 
     def _seats(self, count: SeatCount, scale: int) -> Iterator[Block]:
         yield from _paragraph("Caption", [Span(count.title)])

@@ -54,11 +54,13 @@ LOOKS: Mapping[str, Look] = {
     "Quote": Look(10, 0, 4),
     "Caption": Look(9, 5, 3, SOFT, is_bold=True, stays_with_next=True),
     "Table Text": Look(9, 2.5, 2.5),
+    "Overview": Look(8.5, 2, 2),  # smaller, so that twelve countries fit on the first page
     "Bar Text": Look(8, 0, 0, stays_with_next=True),
     "Small": Look(8.5, 3, 4, SOFT),
     "Legend": Look(8.5, 3, 4, SOFT),  # closes the first page
     "Note": Look(8, 0, 1, SOFT),
     "Source": Look(7.5, 0, 0.5, SOFT),
+    "Spacer": Look(4, 0, 0, stays_with_next=True),  # before or after a table
     "Footer": Look(8.5, 0, 0, SOFT),
 }
 

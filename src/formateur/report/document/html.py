@@ -4,7 +4,7 @@ Both are tables with inline styles, since mail programs drop style sheets and pi
 a script, and all text is escaped.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import groupby
 
@@ -31,17 +31,19 @@ from formateur.report.document.layout import (
 )
 from formateur.report.document.messages import current_language, phrase
 
-EXTRAS = {
-    "Comment": f"border-left:3px solid {GREEN};padding-left:10px",
-    "Quote": "padding-left:18pt",
-    "Legend": "break-after:page",
+EXTRAS = {"Quote": "padding-left:18pt", "Legend": "break-after:page"}
+# The element, and its style, around neighbouring paragraphs of one style.
+WRAPPERS = {
+    "List Bullet": ("ul", "margin:0 0 5pt;padding-left:16pt"),
+    "Comment": ("div", f"border-left:3px solid {GREEN};padding-left:10px"),
 }
 TABLE = "border-collapse:collapse;print-color-adjust:exact"
-STACKED_FROM = 4  # columns; on a phone each row of such a table becomes a list
+STACKED_FROM = 4  # columns; on a phone each row of such a table of words becomes a list
 # What inline styles cannot say. A mail program that drops it still shows everything.
 STYLE_SHEET = f"""
 @page{{size:A4;margin:{MARGIN_MM}mm;@bottom-right{{content:counter(page);font:8.5pt sans-serif}}}}
-@media print{{body{{margin:0!important}}tr{{break-inside:avoid}}div{{overflow:visible!important}}}}
+@media print{{body{{margin:0!important;print-color-adjust:exact}}
+a{{text-decoration:none}}tr{{break-inside:avoid}}div{{overflow:visible!important}}}}
 @media screen{{main{{zoom:1.15}}}}
 @media screen and (max-width:560px){{
 .stacked thead,.stacked td:empty,.names{{display:none}}
@@ -93,9 +95,12 @@ class HtmlWriter:
 
     def body(self, blocks: Iterable[Block]) -> Iterator[str]:
         """Yield the elements of all blocks."""
-        for is_list, neighbours in groupby(blocks, _is_bullet):
+        for style, neighbours in groupby(blocks, _paragraph_style):
             elements = "".join(self._block(block) + "\n" for block in neighbours)
-            yield _tag("ul", elements, "margin:0 0 5pt;padding-left:16pt") if is_list else elements
+            if style in WRAPPERS:
+                name, css = WRAPPERS[style]
+                elements = _tag(name, elements, css)
+            yield elements
 
     def _block(self, block: Block) -> str:
         if isinstance(block, Grid):
@@ -144,7 +149,7 @@ class HtmlWriter:
         heads = []
         for head, style in zip(grid.heads, styles, strict=False):  # bars have no head
             heads.append(_tag("th", escape_markup(head), style, 'scope="col"'))
-        is_stacked = len(grid.heads) >= STACKED_FROM
+        is_stacked = len(grid.heads) >= STACKED_FROM and not all(grid.is_numeric[1:])
         rows = []
         for number, row in enumerate(grid.rows):
             cells = []
@@ -155,7 +160,7 @@ class HtmlWriter:
                 cells.append(_tag("td", _share(*grid.bars[number]), styles[-1]))
             rows.append(_tag("tr", cells))
         content = _tag("thead", _tag("tr", heads)) if heads else ""
-        style = f"{TABLE};width:{sum(grid.widths):.0%};font-size:{LOOKS['Table Text'].size}pt"
+        style = f"{TABLE};width:{sum(grid.widths):.0%};font-size:{LOOKS[grid.style].size}pt"
         attributes = 'class="stacked"' if is_stacked else ""
         table = _tag("table", content + _tag("tbody", rows), style, attributes)
         return _tag("div", table, "overflow-x:auto;margin-bottom:6pt", 'tabindex="0"')
@@ -169,8 +174,8 @@ class HtmlWriter:
         return styles
 
 
-def _is_bullet(block: Block) -> bool:
-    return isinstance(block, Paragraph) and block.style == "List Bullet"
+def _paragraph_style(block: Block) -> str:
+    return block.style if isinstance(block, Paragraph) else ""
 
 
 def _tag(name: str, content: Iterable[str], style: str = "", attributes: str = "") -> str:
@@ -184,31 +189,31 @@ def _share(length: float, color: str) -> str:
 
 
 def _bar(bar: BarDrawing) -> str:
-    """Return a ``bar`` under the label of its line, as two tables with the same division."""
-    total, line = sum(bar.widths), "2px solid" if bar.label else "0"
-    cells = []
+    """Return a ``bar`` under the label of its line."""
+    total, columns, cells = sum(bar.widths), [], []
     for number, cell in enumerate(bar.before + bar.after, 1):
-        edge = line if number == len(bar.before) else f"1px solid {WHITE}"
+        width = f"width:{cell.width / total:.2%}"
+        edge = (
+            f"2px solid {INK}" if bar.label and number == len(bar.before) else f"1px solid {WHITE}"
+        )
         name = _tag("span", escape_markup(cell.name), f"color:{cell.ink}", 'class="names"')
-        box = f"width:{cell.width / total:.2%};height:20px;padding:0;border-right:{edge}"
-        text = "text-align:center;white-space:nowrap;overflow:hidden"
-        cells.append(_tag("td", name, f"{box};background:{cell.color};{text}"))
-    tables = [_bar_table(_label_cells(bar))] if bar.label else []
+        box = f"{width};height:20px;padding:0;border-right:{edge};background:{cell.color}"
+        columns.append(f'<col style="{width}">')
+        cells.append(
+            _tag("td", name, f"{box};text-align:center;white-space:nowrap;overflow:hidden")
+        )
+    rows = [_tag("tr", _label_cells(bar))] if bar.label else []
+    layout = f"{TABLE};width:100%;margin:0;table-layout:fixed;font-size:{LOOKS['Bar Text'].size}pt"
+    table = _tag("table", [*columns, *rows, _tag("tr", cells)], layout, 'role="presentation"')
     attributes = f'role="img" aria-label="{escape_markup(bar.description)}"'
-    style = f"width:{total:.1%};break-inside:avoid;break-after:avoid"
-    return _tag("div", [*tables, _bar_table(cells)], style, attributes)
+    return _tag("div", table, f"width:{total:.1%};break-inside:avoid;break-after:avoid", attributes)
 
 
-def _label_cells(bar: BarDrawing) -> list[str]:
+def _label_cells(bar: BarDrawing) -> Iterator[str]:
     label = _tag("strong", escape_markup(bar.label), "padding:0 4px")
     before, after = (label, "") if bar.is_label_before else ("", label)
-    share = bar.widths[0] / sum(bar.widths)
-    return [
-        _tag("td", before, f"width:{share:.2%};padding:0;text-align:right;border-right:2px solid"),
-        _tag("td", after, "padding:0;text-align:left"),
-    ]
-
-
-def _bar_table(cells: Sequence[str]) -> str:
-    style = f"{TABLE};width:100%;margin:0;table-layout:fixed;font-size:{LOOKS['Bar Text'].size}pt"
-    return _tag("table", _tag("tr", cells), style, 'role="presentation"')
+    if bar.before:
+        style = "padding:0;text-align:right;border-right:2px solid"
+        yield _tag("td", before, style, f'colspan="{len(bar.before)}"')
+    if bar.after:
+        yield _tag("td", after, "padding:0;text-align:left", f'colspan="{len(bar.after)}"')

@@ -179,11 +179,12 @@ class WordWriter:
             if isinstance(block, Paragraph):
                 yield self._paragraph(block.style, block.spans, _placement(block, previous))
                 continue
-            if not isinstance(previous, Paragraph):  # Word would join the two tables
-                yield self._paragraph("Source", [])
+            # Word would join two tables, and gives a table no space before it.
+            if not isinstance(previous, Paragraph) or previous.style == "List Bullet":
+                yield self._paragraph("Spacer", [])
             yield self._grid(block) if isinstance(block, Grid) else self._bar(block)
         if blocks and not isinstance(blocks[-1], Paragraph):
-            yield self._paragraph("Source", [])
+            yield self._paragraph("Spacer", [])
 
     def _paragraph(self, style: str, spans: Iterable[Span], properties: str = "") -> str:
         named = f'<w:pStyle w:val="{style.replace(" ", "")}"/>'
@@ -219,7 +220,7 @@ class WordWriter:
         paragraphs = []
         for spans, is_number in zip(row, grid.is_numeric, strict=True):
             alignment = '<w:jc w:val="right"/>' if is_number else ""
-            paragraphs.append(self._paragraph("Table Text", spans, properties + alignment))
+            paragraphs.append(self._paragraph(grid.style, spans, properties + alignment))
         return paragraphs
 
     def _share(self, length: float, color: str, width: float) -> str:
