@@ -23,9 +23,16 @@ from formateur.reform.reformed_days import (
     status_spans,
 )
 from formateur.reform.reformed_rules import Reform
-from formateur.report.document.messages import format_day, phrase, say, say_note, table_evidence
+from formateur.report.document.messages import (
+    format_day,
+    phrase,
+    say,
+    say_hint,
+    say_note,
+    table_evidence,
+)
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Passage, Sentence, Table, Tag
+from formateur.report.document.sections import Passage, Sentence, Table
 from formateur.report.document.tables import build_table, table_report
 
 MAX_LINES = 12
@@ -187,8 +194,8 @@ def _remaining_deadlocks(spans: Sequence[Row]) -> Passage:
     if not deadlocked:
         return passage
     longest = max(deadlocked, key=itemgetter("days"))
-    hint = say_note("reform-why", formation=longest["formation"], date=longest["from"])
-    return replace(passage, sentences=(*passage.sentences, hint.tagged(Tag.COMMAND)))
+    hint = say_hint("reform-why", formation=longest["formation"], date=longest["from"])
+    return replace(passage, sentences=(*passage.sentences, hint))
 
 
 def _describe_periods(spans: Sequence[Row], actual: set[str], reformed: set[str]) -> list[Sentence]:

@@ -29,7 +29,7 @@ from formateur.record.derived.party_sizes import (
 from formateur.record.derived.provenance import sits_until_election
 from formateur.record.situation import Situation
 from formateur.report.answers.decision_brief import decision_brief, describe_decision
-from formateur.report.document.messages import say, say_note, sum_evidence
+from formateur.report.document.messages import say, say_hint, say_note, sum_evidence
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
     Lead,
@@ -163,7 +163,7 @@ def _body(
         return [seats, *tables, *lists, *data]
     if not (tables or lists):
         seats = chamber_count(table.analysis.situation)  # all that there is to show
-    how = say_note("coalitions-on-request", limit=len(listing.rows) + LISTED)
+    how = say_hint("coalitions-on-request", limit=len(listing.rows) + LISTED)
     return [seats, *tables, *lists, Passage("request", "", (how,)), *data]
 
 
@@ -208,11 +208,12 @@ def _method_notes(table: CoalitionTable, listing: RowListing) -> list[Sentence]:
     if situation.are_steps_unknown and not situation.state.is_dissolved:
         notes.append(say_note("record-not-followed"))
     if any(row.is_forecast for _, row in listing.rows):
-        notes.append(say_note("coalitions-forecast"))
+        notes.append(say_hint("coalitions-forecast"))
     if any(row.route for _, row in listing.rows):
-        notes.append(say_note("coalitions-ranking", is_filtered=table.is_filtered))
+        notes.append(say_note("coalitions-ranking"))
+        notes.append(say_hint("coalitions-ranking-hint", is_filtered=table.is_filtered))
     if listing.has_more:
-        notes.append(say_note("coalitions-more"))
+        notes.append(say_hint("coalitions-more"))
     return notes
 
 

@@ -20,13 +20,17 @@ from formateur.report.answers.forecast_government import (
     describe_election_ahead,
     plan_government,
 )
-from formateur.report.answers.forecast_plan import ForecastPlan, describe_unavailable
+from formateur.report.answers.forecast_plan import (
+    ForecastPlan,
+    describe_remedy,
+    describe_unavailable,
+)
 from formateur.report.answers.forecast_posts import add_posts
 from formateur.report.answers.forecast_tables import name_lists
 from formateur.report.answers.forecast_vote import open_with_vote
 from formateur.report.answers.forecast_wait import add_wait, describe_past_waits
 from formateur.report.answers.scenario_marks import mark_as_scenario, mark_own_rows
-from formateur.report.document.messages import phrase, say_note
+from formateur.report.document.messages import phrase, say_hint, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
     Lead,
@@ -281,7 +285,7 @@ def _plan(prediction: Prediction, *, full: bool, with_context: bool) -> Forecast
     if with_context and any(
         isinstance(part, Table) and part.title and not part.columns for part in plan.tables
     ):
-        plan.caveats.insert(0, say_note("forecast-unlisted"))
+        plan.caveats.insert(0, say_hint("forecast-unlisted"))
     return plan
 
 
@@ -308,14 +312,17 @@ def _plan_without_odds(
 ) -> ForecastPlan:
     """Say why cabinets are not forecast, and give past waits, the polls and the options instead."""
     situation = prediction.situation
-    plan = ForecastPlan([describe_unavailable(reason, prediction, has_remedy=with_context)])
+    plan = ForecastPlan([describe_unavailable(reason, prediction)])
+    if with_context:
+        plan.news += describe_remedy(reason, situation)
     if reason is Unavailable.UNTESTED and prediction.progress is None:
         plan.news += describe_past_waits(situation)
     plan.election += add_average(plan, prediction, has_remedy=with_context)
     if not with_context:
         return plan
     if situation.polity.file.system == "supranational":
-        plan.news.insert(1, draft_note("forecast-members"))
+        hint = draft_note("forecast-members-hint").tagged(Tag.COMMAND)
+        plan.news[1:1] = [draft_note("forecast-members"), hint]
     plan.tables.append(options_section(assess(situation)) if assess(situation).options else None)
     return plan
 

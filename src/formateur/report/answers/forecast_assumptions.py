@@ -12,7 +12,11 @@ from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_po
 from formateur.record.model.polls import Poll
 from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
-from formateur.report.answers.forecast_plan import ForecastPlan, describe_unavailable
+from formateur.report.answers.forecast_plan import (
+    ForecastPlan,
+    describe_remedy,
+    describe_unavailable,
+)
 from formateur.report.answers.scenario_report import what_if
 from formateur.report.document.sections import Sentence
 from formateur.report.wording.drafts import compose
@@ -46,9 +50,9 @@ def read_assumptions(
     if len(polls) > 1:
         raise FormateurError("type one poll; to average several, import them: formateur update")
     if prediction.is_by_districts:
-        raise FormateurError(
-            compose(situation, [describe_unavailable(Unavailable.DISTRICTS, prediction)])[0].text
-        )
+        reason = describe_unavailable(Unavailable.DISTRICTS, prediction)
+        sentences = compose(situation, [reason, *describe_remedy(Unavailable.DISTRICTS, situation)])
+        raise FormateurError(" ".join(map(str, sentences)))
     typed, system = parse_poll(polls[0], situation), electoral_system_of(situation)
     scenario = replace(
         scenario,

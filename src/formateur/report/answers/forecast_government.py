@@ -25,6 +25,7 @@ from formateur.report.answers.forecast_plan import (
     describe_cabinets,
     describe_gaps,
     describe_minority,
+    describe_remedy,
     describe_unavailable,
     describe_weights,
     describe_withheld,
@@ -34,6 +35,7 @@ from formateur.report.document.messages import (
     format_day,
     format_month,
     phrase,
+    say_hint,
     say_note,
     sum_evidence,
 )
@@ -133,13 +135,15 @@ def _plan_without_polls(
     on_election = plan.election if is_aside else plan.news
     if reason is Unavailable.DISTRICTS:
         on_election += add_average(plan, prediction, has_remedy=has_remedy)
-    no_polls = describe_unavailable(reason, prediction, has_remedy=has_remedy)
+    no_polls = [describe_unavailable(reason, prediction)]
+    if has_remedy:
+        no_polls += describe_remedy(reason, situation)
     if no_survival is None:
         if not prediction.untested:
             plan.scores.append(describe_weights(prediction))
-        plan.caveats.append(compose_line(situation, no_polls))
+        plan.caveats += [compose_line(situation, line) for line in no_polls]
         return plan
-    on_election.append(no_polls)
+    on_election += no_polls
     if is_at_risk or (not situation.awaits_government and reason is not prediction.survival):
         plan.news.append(no_survival)
     return plan
@@ -157,7 +161,8 @@ def add_average(plan: ForecastPlan, prediction: Prediction, *, has_remedy: bool)
     """Add the poll average of a polity whose seats are not forecast; return who is ahead in it."""
     if not (average := prediction.average):
         if has_remedy and (place := polled_place(prediction.situation)):
-            plan.caveats.append(say_note("forecast-no-average", place=place))
+            plan.caveats.append(say_note("forecast-no-average"))
+            plan.caveats.append(say_hint("forecast-no-average-hint", place=place))
         return []
     plan.tables.append(tables.average_table(average, prediction.situation))
     plan.caveats += _describe_average(prediction, average)

@@ -18,8 +18,8 @@ from formateur.record.situation import Situation
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.document.evidence import Evidence
-from formateur.report.document.messages import format_day, join, phrase, say_note
-from formateur.report.document.sections import Row, Section, Sentence, Table
+from formateur.report.document.messages import format_day, join, phrase, say_hint, say_note
+from formateur.report.document.sections import Row, Section, Sentence, Table, Tag
 from formateur.report.wording.chances import EDGE, MOST_LIKELY, format_chance, name_chance
 from formateur.report.wording.count_evidence import vote_evidence
 from formateur.report.wording.drafts import Draft, draft, draft_note
@@ -28,6 +28,12 @@ from formateur.storage.poll_files import public_source
 
 ODDS = ("parties", "cabinets", "cabinets_given_formateur", "minority")  # topics of tables
 CLEAR_FAVORITE = 0.325  # from here a cabinet is the headline; below, the party that may lead
+REMEDIABLE = (
+    Unavailable.NO_SEATS,
+    Unavailable.ELECTION_PASSED,
+    Unavailable.DISTRICTS,
+    Unavailable.NO_POLLS,
+)
 
 
 @dataclass
@@ -97,7 +103,8 @@ class ForecastPlan:
                 parties[key] = {"name": known[key].name, "positions": position}
         overlay = {"format": FORMAT, "overlay": "positions", "polity": situation.polity.id}
         text = json.dumps(overlay | {"parties": parties}, ensure_ascii=False)
-        self.caveats.append(say_note("forecast-supply", file=text, has_remedy=has_remedy))
+        hint = say_hint("forecast-supply-hint", file=text)
+        self.caveats.append(hint if has_remedy else say_note("forecast-supply"))
         names = tables.name_contenders(opportunity, opportunity.needs_position)
         return draft_note("forecast-unplaced", parties=names)
 
@@ -133,20 +140,24 @@ def describe_gaps(opportunity: Opportunity) -> Iterator[Sentence]:
         )
 
 
-def describe_unavailable(
-    reason: Unavailable, prediction: Prediction, *, has_remedy: bool = True
-) -> Draft:
+def describe_unavailable(reason: Unavailable, prediction: Prediction) -> Draft:
     """Say why no forecast can be made."""
     situation, election = prediction.situation, prediction.next_election
     system = electoral_system_of(situation)
     return draft_note(
         f"forecast-{reason.replace('_', '-')}",
         why=system.why_no_seats if system and not situation.is_past else None,
-        place=polled_place(situation),
-        id=situation.polity.id,
-        has_remedy=has_remedy,
         date=format_day(election, situation.day) if election else None,
     )
+
+
+def describe_remedy(reason: Unavailable, situation: Situation) -> list[Draft]:
+    """Say what to type to get a forecast all the same, if anything helps."""
+    if reason not in REMEDIABLE:
+        return []
+    key = f"forecast-{reason.replace('_', '-')}-hint"
+    hint = draft_note(key, place=polled_place(situation), id=situation.polity.id)
+    return [hint.tagged(Tag.COMMAND)]
 
 
 def polled_place(situation: Situation) -> str | None:

@@ -20,6 +20,7 @@ from formateur.report.document.messages import (
     phrase,
     plain_note,
     say,
+    say_hint,
     say_note,
     sum_evidence,
     with_evidence,
@@ -285,7 +286,9 @@ def coalitions_report(
                 goal=goal,
             )
         )
-    notes = [say_note("power-cut", limit=limit)] if len(listed) > limit else []
+    notes = []
+    if len(listed) > limit:
+        notes += [say_note("power-cut", limit=limit), say_hint("coalitions-more")]
     notes.append(_describe_refusals(vote) if keeps_refusals else say_note("power-arithmetic"))
     notes += _describe_unplaced(predictions, vote)
     return _game_report("seats", vote, situation, lead, tables, notes)
@@ -349,7 +352,7 @@ def _describe_unplaced(predictions: Sequence[Prediction], vote: VotingGame) -> I
         names += [phrase("power-single", number=len(single))] if len(single) > 1 else []
         yield say_note("power-unplaced", who=join(names), seats=sum(seats.values()))
     if predictions:
-        yield say_note("power-theory-list")
+        yield say_hint("power-theory-list")
 
 
 def _describe_refusals(vote: VotingGame) -> Sentence:

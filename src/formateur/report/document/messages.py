@@ -31,7 +31,7 @@ from formateur.report.document.evidence import (
     doubts_in,
     is_any_inferred,
 )
-from formateur.report.document.sections import Sentence
+from formateur.report.document.sections import Sentence, Tag
 
 LOCALES = Path(__file__).parent.parent / "locales"
 ENGLISH = "en"
@@ -261,6 +261,11 @@ def say(key: str, evidence: Evidence, /, **arguments: Argument) -> Sentence:
 def say_note(key: str, evidence: Evidence = (), /, **arguments: Argument) -> Sentence:
     """Return a message as a note on the record or the method, which asserts nothing else."""
     return Sentence(capitalize(phrase(key, **arguments)), key, evidence, is_note=True)
+
+
+def say_hint(key: str, /, **arguments: Argument) -> Sentence:
+    """Return a message on what to type in a terminal. Documents leave it out, so it has no fact."""
+    return say_note(key, **arguments).tagged(Tag.COMMAND)
 
 
 def plain_note(text: str) -> Sentence:

@@ -52,7 +52,7 @@ class Tag(StrEnum):
     METHOD = "method"  # of a forecast
     UNCONFIRMED = "unconfirmed"  # a state of play from before a gap
     UNREPORTED = "unreported"  # a date that has passed without an outcome on record
-    COMMAND = "command"  # what to type in a terminal, which no page says
+    COMMAND = "command"  # what to type in a terminal, which no page or document says
     ASSUMED_MARK = "assumed mark"  # what it means
 
 

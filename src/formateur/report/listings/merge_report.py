@@ -5,7 +5,7 @@ from pathlib import Path
 
 from formateur.record.model.merged_events import MergedEvent, MergeStatus
 from formateur.record.polity import Polity
-from formateur.report.document.messages import format_day, phrase, say_note
+from formateur.report.document.messages import format_day, phrase, say_hint, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage, Row, Section, Sentence
 from formateur.report.document.tables import build_table, table_report
@@ -36,7 +36,7 @@ def merge_report(polity: Polity) -> Report:
             "stale-merged", number=total, kept=kept, paired=paired, aside=total - kept - paired
         )
     ]
-    lead += [say_note("stale-overrule")] if total else []
+    lead += [say_hint("stale-overrule")] if total else []
     return table_report("merged", phrase("stale-merged-title", place=polity.name), lead, sections)
 
 

@@ -23,6 +23,7 @@ from formateur.report.document.messages import (
     format_short_day,
     join,
     phrase,
+    say_hint,
     say_note,
     sum_evidence,
 )
@@ -112,7 +113,9 @@ def timeline_report(
         situation,
         [Lead((last.outlook.summary,)), *sections, table if with_answers else None],
         last.outlook.assessment.pending,
-        method=[say_note("timeline-earlier")] if has_earlier else [],
+        method=[say_note("timeline-earlier"), say_hint("timeline-earlier-hint")]
+        if has_earlier
+        else [],
     )
 
 
@@ -228,13 +231,8 @@ def _main_lines(lines: Sequence[EventLine]) -> list[EventLine]:
 def _describe_omitted(omitted: Counter[str], since: date) -> Iterator[Sentence]:
     if omitted:
         most = omitted.most_common(1)[0][0]
-        yield say_note(
-            "timeline-omitted",
-            number=omitted.total(),
-            places=len(omitted),
-            most=most,
-            since=str(since),
-        )
+        yield say_note("timeline-omitted", number=omitted.total(), places=len(omitted))
+        yield say_hint("timeline-omitted-hint", most=most, since=str(since))
 
 
 def _dates_ahead(country: FollowedCountry, *, is_alone: bool) -> list[UpcomingDate]:

@@ -35,6 +35,7 @@ from formateur.report.document.messages import (
     format_month,
     phrase,
     say,
+    say_hint,
     say_note,
 )
 from formateur.report.document.reports import Report
@@ -408,5 +409,4 @@ def _describe_additions(situation: Situation) -> Iterator[Sentence]:
     if disputed:
         files = {event.file for event in merged} - {str(user_record(polity.id))}
         place = " --overlay ".join([polity.id, *sorted(Path(file).name for file in files)])
-        review = say_note("record-review", number=len(disputed[:-MAX_NOTICES]), place=place)
-        yield review.tagged(Tag.COMMAND)
+        yield say_hint("record-review", number=len(disputed[:-MAX_NOTICES]), place=place)

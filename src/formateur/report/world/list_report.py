@@ -20,6 +20,7 @@ from formateur.report.document.messages import (
     phrase,
     plain_note,
     say,
+    say_hint,
     say_note,
     table_evidence,
 )
@@ -419,9 +420,11 @@ def _define(query: Query) -> Iterator[Sentence]:
     for condition in query.all_conditions:
         if condition.column.name == "state" and {"majority", "minority"} & {*condition.values}:
             yield say_note("compare-other-states")
+            yield say_hint("compare-other-states-hint")
             break
     if query.table == "countries" and query.day:
         yield say_note("compare-past-day")
+        yield say_hint("compare-past-day-hint")
     if query.needs_classes:
         yield plain_note(describe_classification(read_classification()))
 
@@ -435,6 +438,7 @@ def _describe_rows(selection: Selection, shown: Sequence[Cells]) -> Iterator[Sen
     regions = sum(not row["sovereign"] for row in rows)
     if regions and is_counted and len(selection.polities) > 1:
         yield say("compare-regions", table_evidence(), number=regions)
+        yield say_hint("compare-regions-hint")
     if waits := sum(row.get("outcome") == "open" for row in rows):
         yield say("compare-open", table_evidence(), number=waits)
     if later := _changed_rows(selection):
@@ -451,7 +455,7 @@ def _notes(selection: Selection, shown: Sequence[Cells], today: date) -> Iterato
         ends = [date.fromisoformat(item.latest["as_of"]) for item in selection.polities]
         yield from describe_record_ends(ends, query.last_day or today)
     if any(column.name in RULE_COLUMNS for column in query.columns):
-        yield say_note("compare-rules")
+        yield say_hint("compare-rules")
     if any(_is_unchecked(row, query) for row in shown):
         yield say_note("compare-unchecked")
     if any(row["is_assumed"] for row in shown):

@@ -10,7 +10,7 @@ from formateur.formatting import capitalize
 from formateur.history.waits import Wait
 from formateur.record.catalog.countries import country_in_sentence
 from formateur.record.catalog.library import polity_id_of
-from formateur.report.document.messages import join, phrase, say, say_note, table_evidence
+from formateur.report.document.messages import join, phrase, say, say_hint, say_note, table_evidence
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row, Sentence
 from formateur.report.document.tables import build_table, table_report
@@ -155,7 +155,8 @@ def wait_statistics_report() -> Report:
     for by in GROUPINGS:
         rows = [_row(group) for group in wait_groups() if group.by == by]
         tables.append(build_table(by, rows, fields, phrase("waits-by", by=by)))
-    notes = (say_note(f"waits-note-{key}") for key in ("sample", "groups", "source"))
+    notes = [say_note(f"waits-note-{key}") for key in ("sample", "groups", "source")]
+    notes.append(say_hint("waits-hint"))
     return table_report("waits", phrase("waits-title"), lead, tables, notes)
 
 

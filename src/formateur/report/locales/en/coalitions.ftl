@@ -20,7 +20,8 @@ coalitions-none = No { $is_successor ->
 coalitions-in-office = The government in office rests on { $parties }, with { $seats } of { $members } seats{ common-as-counted }.
 coalitions-last-count = The government was last on record with { $parties }, { AGREE($parties, one: "which", other: "who") } { common-won } { $seats } of { $members } seats{ common-in-month }.
 coalitions-no-cabinet = The record does not say which parties back the government in office.
-coalitions-ranking = The order of routes is not a forecast; --if "route N" takes a row{ $is_filtered ->
+coalitions-ranking = The order of routes is not a forecast.
+coalitions-ranking-hint = The option --if "route N" takes a row{ $is_filtered ->
     [yes] {" "}by its number in the unfiltered table.
    *[no] .
 }

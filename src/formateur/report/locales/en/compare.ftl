@@ -62,7 +62,8 @@ compare-places = { $table ->
     [none] Where: { $places }.
    *[other] The number of { compare-plural }: { $places }.
 }
-compare-regions = { SPELL($number) } { AGREE($number, one: "row is", other: "rows are") } of a region or the EU; --where sovereign=yes keeps only states.
+compare-regions = { SPELL($number) } { AGREE($number, one: "row is", other: "rows are") } of a region or the EU.
+compare-regions-hint = The option --where sovereign=yes keeps only states.
 compare-most = They are in { SPELL($number) } polities; the highest numbers of { compare-plural } are in { $places }.
 compare-later-makeup = For { SPELL($number) } { AGREE($number, one: "cabinet", other: "cabinets") }, the parties and seats are not the first, but those of the day under “As of”.
 compare-leaders = { $date ->
@@ -120,9 +121,11 @@ compare-gap-record = { $is_only ->
 
 ## Definitions and notes
 
-compare-other-states = Outside support counts towards a majority, and caretakers and those that face an election have a state of their own; --where type=minority or type=majority goes by the cabinet's own seats.
+compare-other-states = Outside support counts towards a majority, and caretakers and those that face an election have a state of their own.
+compare-other-states-hint = The option --where type=minority or type=majority goes by the cabinet's own seats.
 compare-heads-only = Only heads of government are compared: a president or monarch above a prime minister may have ruled longer.
-compare-past-day = Few past days have a count of seats; --table cabinets judges by the last count before the day.
+compare-past-day = Few past days have a count of seats.
+compare-past-day-hint = The option --table cabinets judges by the last count before the day.
 compare-more = { $number } more
 compare-definition = { $table ->
     [leaders] A row is an unbroken term as head of government, acting ones included. A country has one at a time: a president beside a prime minister is not listed, nor is a prime minister where the president heads the government.

@@ -227,12 +227,11 @@ forecast-withheld = There are no odds on who will govern { $country }, because {
 forecast-unseen = The forecast cannot tell what would follow, because its model does not see what is assumed.
 forecast-unplaced = There are no odds on who will govern { $country }, because { forecast-no-position }.
 forecast-unplaced-partner = Whether the cabinet lasts is not forecast: one of its parties has no left-right position on record.
-forecast-members = This answer is about the Commission; for the governments of Europe, ask 'formateur list --region Europe --sort=-risk'.
+forecast-members = This answer is about the Commission.
+forecast-members-hint = For the governments of Europe, ask 'formateur list --region Europe --sort=-risk'.
 forecast-presidential = There are no odds on who will govern { $country }: its government does not come from a coalition in parliament.
-forecast-no-seats = There is no forecast for { $country } on this day, because the seats are not on record{ $has_remedy ->
-    [yes] ; name a later day with --date.
-   *[no] .
-}
+forecast-no-seats = There is no forecast for { $country } on this day, because the seats are not on record.
+forecast-no-seats-hint = For a forecast, name a later day with --date.
 forecast-counting = There are no odds for { $country }: the count of its election is not complete.
 forecast-no-cabinet = Whether the government lasts is not forecast: the record has no cabinet of parties with full powers.
 forecast-unconfirmed = { POSSESSIVE($country) } new cabinet has no vote of confidence on record yet, so whether it lasts is not forecast.
@@ -241,26 +240,21 @@ forecast-leaving = { POSSESSIVE($country) } cabinet is already on its way out, s
 forecast-unsupported = Whether the cabinet lasts is not forecast: it had no majority at the last count, and its support on this day is not on record.
 forecast-unsettled = The record does not show what support { POSSESSIVE($country) } government has on this day, so the forecast rests on older seats and would miss a crisis.
 forecast-election-near = Whether the cabinet lasts a year is not forecast, because an election is due within 18 months.
-forecast-election-passed = { POSSESSIVE($country) } election was due by { $date }, and its result is not on record{ $has_remedy ->
-    [yes] ; give the seats with --if, or import them with formateur update.
-   *[no] .
-}
+forecast-election-passed = { POSSESSIVE($country) } election was due by { $date }, and its result is not on record.
+forecast-election-passed-hint = Give the seats with --if, or import them with formateur update.
 forecast-districts = There is no forecast of { POSSESSIVE($country) } next election, because a national poll does not give the seats{ $why ->
     [none] {""}
    *[other] {" "}({ $why })
-}{ $has_remedy ->
-    [yes] ; give seats with --if instead.
-   *[no] .
-}
-forecast-no-polls = There is no forecast of { POSSESSIVE($country) } next election, because no full poll is on record that is under a year old and later than the last election{ $has_remedy ->
-    [yes] ; { $place ->
-        [none] import some with formateur update { $id } --from FILE.csv
-       *[other] fetch some with formateur update { $place } --from polls
-    }, or type one with --if.
-   *[no] .
-}
+}.
+forecast-districts-hint = For a forecast, give seats with --if.
+forecast-no-polls = There is no forecast of { POSSESSIVE($country) } next election, because no full poll is on record that is under a year old and later than the last election.
+forecast-no-polls-hint = { $place ->
+    [none] Import polls with formateur update { $id } --from FILE.csv
+   *[other] Fetch polls with formateur update { $place } --from polls
+}, or type one with --if.
 
-forecast-no-average = No recent poll is on record; fetch some with formateur update { $place } --from polls.
+forecast-no-average = No recent poll is on record.
+forecast-no-average-hint = Fetch some with formateur update { $place } --from polls.
 
 ## Tables
 
@@ -322,10 +316,8 @@ forecast-unlisted = Chances that are too small to quote are listed with --full.
 forecast-no-position = { $parties } { AGREE($parties, one: "has", other: "have") } no left-right position on record
 forecast-left-out = { forecast-no-position }, and so { AGREE($parties, one: "counts", other: "count") } for seats but for no cabinet.
 forecast-own-positions = The chances rest on where { common-you } placed { $parties }.
-forecast-supply = { $has_remedy ->
-    [yes] To get odds, save { $file } as positions.yaml, with N from 0 (left) to 10 (right), and add --overlay positions.yaml.
-   *[no] To get odds, give the position under parties in { common-your } own record, as the manual shows in “Supply a missing position”.
-}
+forecast-supply = To get odds, give the position under parties in { common-your } own record, as the manual shows in “Supply a missing position”.
+forecast-supply-hint = To get odds, save { $file } as positions.yaml, with N from 0 (left) to 10 (right), and add --overlay positions.yaml.
 forecast-alliance = { $party } is counted as one list{ $threshold ->
     [0] { "" }
    *[other] , with a threshold of { $threshold }%,

@@ -50,7 +50,7 @@ power-coalitions = { $blocking ->
        *[no] Minimal winning coalitions, fewest parties first
     }
 }
-power-cut = The list stops after { SPELL($limit) }; --limit shows more.
+power-cut = The list stops after { SPELL($limit) }.
 power-counts = Number of coalitions
 power-kind = { $kind ->
     [winning] winning

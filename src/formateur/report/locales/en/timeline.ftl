@@ -36,7 +36,8 @@ timeline-elected = { $number ->
    *[other] New parliaments have been elected in { $places }.
 }
 timeline-no-change = No change of government is on record since { $since }; there is other news from { $places }.
-timeline-omitted = Every fall on record after that day is listed, but { SPELL($number) } lesser { AGREE($number, one: "event", other: "events") } in { SPELL($places) } { AGREE($places, one: "country", other: "countries") } { AGREE($number, one: "is", other: "are") } left out; name one to see them all: formateur timeline { $most } --since { $since }
+timeline-omitted = Every fall on record after that day is listed, but { SPELL($number) } lesser { AGREE($number, one: "event", other: "events") } in { SPELL($places) } { AGREE($places, one: "country", other: "countries") } { AGREE($number, one: "is", other: "are") } left out.
+timeline-omitted-hint = To see them all, name a country: formateur timeline { $most } --since { $since }
 timeline-quiet = Nothing new is on record since { $since }.
 timeline-unrecorded = What has happened since { $since } is not on record.
 timeline-passed = { $dates ->
@@ -48,7 +49,8 @@ timeline-upcoming = { $number ->
     [1] One date lies ahead: { $first }.
    *[other] The first of { SPELL($number) } dates ahead is { $first }.
 }
-timeline-earlier = Earlier events are left out. To see them, add --since and a year.
+timeline-earlier = Earlier events are left out.
+timeline-earlier-hint = To see them, add --since and a year.
 timeline-begins = The record of { $place } begins on { $date }.
 timeline-coverage = { $number ->
     [all] The record ends

@@ -33,4 +33,5 @@ waits-slowest = The median wait is longest in { $country }, at { $days } days.
 waits-longest = The record among these { $number } parliaments is { $days } days, in { $country } after the election of { $year }.
 waits-note-sample = Counted are parliaments without a single-party majority, from the election to the first government in office, or to the next election if none came.
 waits-note-groups = Parties count if they hold at least 3% of the seats. The vote is known where the library has the rules of that day.
-waits-note-source = From ParlGov: 37 countries, until June 2023. Other elections are left out, since many are on record because the wait was long. All data: formateur export --world.
+waits-note-source = From ParlGov: 37 countries, until June 2023. Other elections are left out, since many are on record because the wait was long.
+waits-hint = All data: formateur export --world.
