@@ -81,7 +81,8 @@ def test_each_asking_command_has_a_function_with_its_options(command: str) -> No
         "scheduler": "executor",
     }
     options = {renamed.get(name, name) for name in signature(COMMANDS["Ask"][command]).parameters}
-    assert options - {*signature(function).parameters} <= {"place", "output_format", "track_record"}
+    of_the_report = {"output_format", "output"}  # its methods render and save stand for these
+    assert options - {*signature(function).parameters} <= {"place", "track_record", *of_the_report}
 
 
 @pytest.mark.parametrize("name", fm.__all__)
