@@ -21,7 +21,9 @@ from formateur.mcp.server import SCHEMA_URI
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import KINDS
+from formateur.storage.briefings import briefing_file, issue_files
 from formateur.storage.files import load_period
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.web.addresses import day_page, place_of, published_days
 from formateur.web.site.pages import pages
 from formateur.web.site.profile_files import profile_pages
@@ -242,6 +244,18 @@ def test_the_structured_content_is_the_report_of_the_command_line() -> None:
     answer = Assistant("").brief("Iraq", date(2022, 2, 6))
     report = fm.brief(fm.load("Iraq").on("2022-02-06")).to_data()
     assert answer.structured_content == {"warnings": [], "link": "iraq-2022-02-06.html", **report}
+
+
+def test_a_briefing_is_that_of_the_command_line_and_stores_nothing(tmp_path, monkeypatch) -> None:
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    save_with_folders(briefing_file("weekly"), "countries: [Germany]\nratings: {Germany: Low}\n")
+    answer = Assistant("").briefing(["weekly"], day="2025-05-07")
+    assert answer.structured_content == {
+        "warnings": [],
+        **fm.briefing("weekly", date="2025-05-07").to_data(),
+    }
+    assert "Merz took office" in answer.content[0].text
+    assert issue_files("weekly") == []
 
 
 def test_the_tools_take_little_of_an_assistants_context() -> None:

@@ -25,6 +25,7 @@ UNIT = (
     "import numpy, highspy, yaml, typer, rich.console, babel.dates, fluent.runtime\n"
     "from pydantic import BaseModel"
 )
+TWELVE = "Iraq Israel France Sweden Germany Netherlands Japan Thailand Romania Kosovo Spain India"
 LIMITS = {
     "brief Germany": 2,
     "brief India": 2,
@@ -40,6 +41,7 @@ LIMITS = {
     "brief iran-abroad": 6,
     "brief united-states-abroad": 6,  # the profile that reads the most polities
     "list Iraq --table formations": 6,
+    f"briefing {TWELVE} --since 2026-11-15 --format docx": 12,
 }
 ASKING, ASKING_LIMIT = ("brief", "why", "coalitions", "forecast", "timeline"), 6
 SAMPLE = ("iraq", "israel", "netherlands")  # with many parties or pledges
@@ -63,7 +65,7 @@ def measure_commands(polities: tuple[str, ...]) -> None:
             unit_seconds = unit().seconds
             ratios.append(run().seconds / unit_seconds)
         show(command, median(ratios), limit)
-        if command.startswith("brief"):
+        if command.startswith("brief "):
             show("  megabytes", run().megabytes, BRIEF_MEGABYTES)
 
 

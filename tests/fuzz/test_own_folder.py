@@ -15,6 +15,8 @@ from formateur.editing.table_rows import Row
 from formateur.importers.offer_decisions import remember
 from formateur.record.catalog.library import fetched_poll_file, user_folder, user_poll_file
 from formateur.record.model.polls import Poll
+from formateur.storage.briefings import briefing_file, issue_files
+from formateur.storage.formats.atomic_write import save_with_folders
 from formateur.storage.party_aliases import alias_file, save_aliases
 from formateur.storage.poll_files import DAWUM_CREDIT, add_user_polls, own_polls
 from formateur.web.server.updating.offers import Offer
@@ -119,3 +121,25 @@ def test_an_unfinished_count_in_a_file(seed: int) -> None:
     for day in ("2026-12-12", "2026-12-14"):
         question = rng.choice(["brief", "why", "coalitions", "forecast", "page"])
         survive(question, "Germany", "--date", day, "--overlay", path.name)
+
+
+BRIEFING = """\
+title: Weekly
+countries: [Denmark, Slovakia]
+scale: [Low, High]
+ratings: {Denmark: Low}
+comments: {Slovakia: {text: Watch Hlas., date: 2026-12-01}}
+dates: [{date: 2027-03-17, country: Denmark, text: Local elections}]
+"""
+
+
+@pytest.mark.parametrize("seed", seeds(100))
+def test_a_briefing_and_its_issue(seed: int) -> None:
+    rng = Random(seed)
+    save_with_folders(briefing_file("weekly"), BRIEFING)
+    survive("briefing", "weekly", "--date", "2026-12-07", "--sent")
+    damaged = rng.choice([briefing_file("weekly"), *issue_files("weekly")])
+    damage_file(damaged, rng)
+    content = damaged.read_bytes()
+    survive("briefing", "weekly", "--date", "2026-12-14", "-o", "note.docx", "--sent")
+    assert damaged.read_bytes() == content

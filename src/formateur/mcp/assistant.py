@@ -275,8 +275,12 @@ class Assistant:
         )
         return _result(report)
 
+    def briefing(self, places: Sequence[str], since: str = "", day: str = "") -> Result:
+        """A note on countries, or a saved one by name. Never rate."""
+        return _result(fm.briefing(*places, since=since or None, date=day or None))
+
     def overdue(self, place: str = "", briefing: str = "") -> Result:
-        """The inbox of a place, a saved briefing or the world: reports, passed dates, answers."""
+        """The inbox of a place, a saved briefing or the world: reports, and questions."""
         if place and briefing:
             raise FormateurError("briefing does not go with place: give one of them")
         if briefing:

@@ -36,12 +36,12 @@ INSTRUCTIONS = (
     "Claim no majority where is_count_current is false. "
     "Tell the user the day of the record: it may be weeks old. For news since then, pass it to "
     "'what_if' as assumptions. Only 'forecast' gives chances. "
+    "In a 'briefing', 'Not checked' never means quiet. "
     "'overdue' lists what the record lacks, and 'preview_events' tries out sourced news. "
     "With 'compact', a report has its text and answer without the long lists of data."
 )
 
 
-OPTIONAL_DAY = [{"format": "date", "type": "string"}, {"type": "null"}]
 MAX_ERROR = 8_000  # characters
 MAX_TEXT, MAX_VALUES = 500, 500  # characters of one text, and values in all arguments of a call
 
@@ -54,13 +54,15 @@ class StrictServer(MCPServer):
         tools = await super().list_tools()
         for tool in tools:
             tool.input_schema["additionalProperties"] = False
+            _drop_lengths(tool.input_schema)
             for argument in tool.input_schema["properties"].values():
                 if not argument.get("default", True):
                     del argument["default"]  # it says nothing, and an assistant would pay for it
                 argument.get("items", {}).pop("discriminator", None)  # each kind names itself
-                if argument.get("anyOf") == OPTIONAL_DAY:  # the same in fewer words
-                    del argument["anyOf"]
-                    argument |= {"format": "date", "type": ["string", "null"]}
+                match argument.get("anyOf"):  # the same in fewer words
+                    case [{"type": kind} as given, {"type": "null"}] if "enum" not in given:
+                        del argument["anyOf"]
+                        argument |= given | {"type": [kind, "null"]}
             if "sections" in (tool.output_schema or {}).get("properties", ()):
                 tool.input_schema["properties"]["page"] = {"type": "integer"}
                 tool.input_schema["properties"]["compact"] = {"type": "boolean"}
@@ -93,6 +95,15 @@ class StrictServer(MCPServer):
             raise ToolError(text) from error
 
 
+def _drop_lengths(schema: dict[str, Any]) -> None:
+    """Take the lengths of names out of a ``schema``: no real name is near them, and they hold."""
+    for key in ("minLength", "maxLength", "propertyNames"):
+        schema.pop(key, None)
+    for part in schema.values():
+        if isinstance(part, dict):
+            _drop_lengths(part)
+
+
 def build_server(url: str | None, *, allow_write: bool = False) -> MCPServer:
     """Return the server; its answers link to the site at ``url``, or to ``formateur serve``."""
     assistant = Assistant(
@@ -113,6 +124,7 @@ def build_server(url: str | None, *, allow_write: bool = False) -> MCPServer:
         assistant.forecast,
         assistant.compare,
         assistant.events,
+        assistant.briefing,
         assistant.overdue,
     ):
         server.add_tool(_as_tool(method), annotations=READ_ONLY)

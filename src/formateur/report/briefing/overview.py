@@ -121,12 +121,15 @@ def _governs(standing: Standing) -> str:
 def _seats(standing: Standing) -> str:
     if standing.seats is None:
         return "–"
-    seats = f"{standing.seats}/{standing.members}{UNVERIFIED * standing.are_seats_unchecked}"
+    bound, mark = "≤" * standing.is_upper_bound, UNVERIFIED * standing.are_seats_unchecked
+    asides = []
     if standing.candidate:
-        return f"{seats}\n{phrase('briefing-seats-for', who=standing.candidate)}"
+        asides.append(phrase("briefing-seats-for", who=standing.candidate))
     if standing.outside_support:
-        return f"{seats}\n{phrase('briefing-seats-outside', seats=standing.outside_support)}"
-    return seats
+        asides.append(phrase("briefing-seats-outside", seats=standing.outside_support))
+    if standing.is_outgoing_chamber:
+        asides.append(phrase("briefing-seats-outgoing"))
+    return f"{bound}{standing.seats}/{standing.members}{mark}\n{'; '.join(asides)}".strip()
 
 
 def _dated(line: DatedLine) -> str:

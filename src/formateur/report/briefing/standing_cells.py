@@ -22,7 +22,8 @@ class Standing(NamedTuple):
     """A country's ``leader`` and their ``status``, which is a case of ``briefing-status``.
 
     ``seats`` are those of the cabinet, without its ``outside_support``; or those pledged to a
-    ``candidate``. Where the brief of the day gives no count, they are None.
+    ``candidate``. Where the brief of the day gives no count, they are None. They may be an upper
+    bound, or be of a chamber whose successor is elected already.
     """
 
     leader: str | None
@@ -33,6 +34,8 @@ class Standing(NamedTuple):
     outside_support: int | None = None
     candidate: str | None = None
     are_seats_unchecked: bool = False
+    is_upper_bound: bool = False
+    is_outgoing_chamber: bool = False
 
 
 def find_standing(outlook: Outlook) -> Standing:
@@ -61,6 +64,8 @@ def find_standing(outlook: Outlook) -> Standing:
         members=cells["members"],
         outside_support=cells["seats"] - cells["cabinet_seats"],
         are_seats_unchecked=is_any_unchecked(evidence),
+        is_upper_bound=is_remainder(situation, situation.cabinet.parties),
+        is_outgoing_chamber=is_chamber_pending(situation),
     )
 
 
@@ -76,7 +81,11 @@ def _status(outlook: Outlook) -> str:
         return situation.tenure.name.lower()
     if situation.state.is_dissolved:
         return "dissolved"
+    if situation.collegium:
+        return "collegium"
     cabinet_type = outlook.assessment.cabinet_type
+    if cabinet_type and situation.is_presidential:  # who needs no majority to govern
+        return "lacks_majority" if cabinet_type is CabinetType.MINORITY else "has_majority"
     return cabinet_type.name.lower() if cabinet_type else "uncounted"
 
 

@@ -34,6 +34,9 @@ briefing-status = { $status ->
     [majority] majority
     [supported] minority, with outside support
     [minority] minority
+    [has_majority] has a majority
+    [lacks_majority] lacks a majority
+    [collegium] chairs a council
     [dissolved] awaits an election
     [caretaker] caretaker
     [acting] acting
@@ -50,6 +53,7 @@ briefing-no-leader = { $status ->
 }
 briefing-seats-for = for { $who }
 briefing-seats-outside = +{ $seats } outside
+briefing-seats-outgoing = outgoing chamber
 briefing-change = { $kind ->
     [unanswered] Outcome not on record
     [correction] A correction to an earlier issue
