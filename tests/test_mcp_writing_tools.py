@@ -16,6 +16,7 @@ from formateur.mcp import build_server
 from formateur.mcp.inputs import SourcedEvent
 from formateur.mcp.keeper import Keeper
 from formateur.record.catalog.library import user_record
+from formateur.storage.briefings import briefing_file
 from formateur.storage.inbox import NewsReport, add_reports
 from helpers.invented_news import NEWS, SOURCE, assert_right_before_and_after_a_release
 
@@ -120,6 +121,15 @@ def test_what_is_overdue_is_listed() -> None:
     assert "Failed: formateur add sweden" in vote
     assert "mandate to form a government was due" in mandate
     assert "Ran out: formateur add israel" in mandate
+
+
+def test_a_briefing_is_overdue_as_its_countries_are() -> None:
+    briefing_file("weekly").parent.mkdir(parents=True)
+    briefing_file("weekly").write_text("title: Weekly\ncountries: [sweden, qatar]\n")
+    text = call("overdue", briefing="weekly").content[0].text
+    assert "Passed: formateur add sweden" in text
+    assert "formateur add qatar" in text
+    assert call("overdue", briefing="weekly", place="Sweden").is_error
 
 
 @pytest.mark.parametrize("source", ["", " ", "me", None])

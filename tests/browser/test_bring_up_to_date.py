@@ -75,7 +75,7 @@ def test_two_countries_are_fetched_reviewed_and_kept(page: Page) -> None:
     page.get_by_text("Changes kept: 2").wait_for()
     assert [poll.pollster for poll in user_polls("austria")] == ["Alpha"]
 
-    page.get_by_role("link", name="Review the report").click()
+    page.get_by_role("link", name="Go on to the inbox").click()
     page.get_by_role("link", name="Enter it: Slovakia, undated").click()
     page.get_by_text("Wikidata still had Robert Fico").wait_for()
     expect(page.locator("#server-add").get_by_label("Day", exact=True)).to_have_value("")

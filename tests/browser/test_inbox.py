@@ -50,11 +50,13 @@ def test_news_goes_from_the_inbox_to_the_brief_and_a_scenario_needs_no_sentence(
     before, after = page.locator(".server-answers dd").all_inner_texts()
     assert ("resigned" in before, "resigned" in after) == (False, True)
     click(page, "button", "Keep it")
+    expect(page.locator("#server-saved")).to_contain_text("Saved for Slovakia")
+    expect(page.get_by_text("Breaking")).to_have_count(0)
+    page.goto("slovakia.html")
     expect(page.locator("h1")).to_contain_text("resigned")
     expect(page.locator(".server-reports")).to_have_count(0)
 
     page.goto("inbox.html")
-    expect(page.get_by_text("Fico resigns")).to_have_count(0)
     click(page, "button", "Dismiss: Spain, 24 July 2023")
     expect(page.get_by_text("wins the most seats")).to_be_hidden()
     page.get_by_text("Taken out", exact=False).first.click()
@@ -73,7 +75,7 @@ def test_news_goes_from_the_inbox_to_the_brief_and_a_scenario_needs_no_sentence(
     click(page, "button", "See the effect")
     click(page, "button", "Keep it")
     assert fm.load("Spain").on("2023-07-23").side_of("aurora") == "cabinet"
-    expect(page.locator(".server-reports")).to_have_count(0)
+    expect(page.get_by_text("wins the most seats")).to_have_count(0)
 
     page.goto("germany.html")
     page.get_by_label("What if", exact=True).fill("SPD leaves the cabinet")
@@ -84,3 +86,23 @@ def test_news_goes_from_the_inbox_to_the_brief_and_a_scenario_needs_no_sentence(
     page.locator("#routes > details.more:has(.obstacles) > summary").click()
     click(page, "link", "What if they drop this?", within="#routes")
     expect(page.locator("#server-assumptions")).to_contain_text("boycott")
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_an_outcome_takes_four_clicks_and_a_quiet_week_one_screen(page: Page, scheme: str) -> None:
+    page.emulate_media(color_scheme=scheme)
+    page.goto("inbox.html?place=sweden&place=spain&place=qatar&place=saudi-arabia")
+    click(page, "link", "Passed: Sweden")
+    assert Axe().run(page).violations_count == 0
+    page.get_by_label("Where you read it").fill("https://example.org/vote")
+    click(page, "button", "See the effect")
+    click(page, "button", "Keep it")
+    expect(page.locator("#server-saved")).to_contain_text("Saved for Sweden")
+
+    page.get_by_role("checkbox", name="Qatar").check()
+    click(page, "button", "I checked today")
+    expect(page.locator("h1")).to_have_text("3 of 4 countries need your attention.")
+    assert Axe().run(page).violations_count == 0
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    click(page, "button", "Undo: Qatar")
+    expect(page.get_by_role("checkbox", name="Qatar")).not_to_be_checked()

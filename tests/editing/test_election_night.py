@@ -13,7 +13,8 @@ from formateur.editing.add import Proposal, propose_event
 from formateur.editing.typed_events import NewGovernment, TypedEvent, UpperHouseResult
 from formateur.report.document.sections import Tag
 from formateur.report.listings.stale import passed_dates
-from formateur.web.server.forms.event_forms import overdue_form
+from formateur.report.listings.todo import todo_of
+from formateur.web.server.forms.event_forms import AnyForm, form_for_date
 
 pytestmark = pytest.mark.past_record
 
@@ -112,10 +113,14 @@ def test_a_renamed_party_stays_one_party_beyond_the_next_election(sentence: str)
     assert fm.load("Austria").on("2025-11-30").name("neos") == "NEOS"
 
 
+def first_form(situation: fm.Situation, today: date) -> AnyForm:
+    return form_for_date(todo_of(situation.polity, today).questions[0].answers, situation)
+
+
 def test_the_elected_senators_alone_settle_the_date_and_the_link_leads_to_their_form() -> None:
     today = date(2023, 7, 25)
     situation = add("spain", "2023-07-23", "PP 150, PSOE 140, Vox 60")
-    assert overdue_form(situation, today).kind == "upper_house"
+    assert first_form(situation, today).kind == "upper_house"
     senate = UpperHouseResult(kind="upper_house", results={"PP": 120, "PSOE": 88}, members=266)
     situation = add("spain", "2023-07-23", senate)
     assert situation.entries[-1].what.not_listed == 58

@@ -15,8 +15,8 @@ from formateur.importers.feed_address import FeedAddress
 from formateur.importers.news_feeds import make_report, read_feed
 from formateur.storage.inbox import add_reports, newer_reports
 from formateur.storage.publication import record_archive
-from formateur.web.server.answering.inbox_page import inbox_page
-from formateur.web.server.request_models import UpdateQuery
+from formateur.web.server.answering.inbox_page import InboxScreen
+from formateur.web.server.request_models import InboxQuery, UpdateQuery
 from formateur.web.server.updating import update_job
 from formateur.web.server.updating.update_page import update_page
 from helpers.command_line import run_command
@@ -138,7 +138,10 @@ def test_no_page_record_or_archive_has_the_key(
     monkeypatch.setattr(update_job, "STEPS", {"News": update_job.STEPS["News"]})
     service.answers = [NO_PAGES, feed("story1"), Answer(urls[1], 403)]
     update_job.UpdateRun(places=["slovakia"], started=Author().now()).execute("", TODAY)
-    pages = [inbox_page(TODAY, may_write=True), fm.brief("Slovakia").render("html")]
+    pages = [
+        InboxScreen(InboxQuery(), TODAY, may_write=True).html(),
+        fm.brief("Slovakia").render("html"),
+    ]
     pages.append(update_page(UpdateQuery(), TODAY, may_write=True, is_running=False))
     assert "127.0.0.1 (feed 2): " in pages[-1]
     (report,) = newer_reports(fm.load("Slovakia"))

@@ -92,7 +92,7 @@ def follow_countries(page: Page, site: str, folder: Path) -> None:
     page.get_by_role("button", name="Update the ticked countries").click()
     page.get_by_role("heading", name="Update again").wait_for()
     wait_for_text(page, "main", "confirms the head of government in Estonia")
-    wait_for_text(page, "main", "Still overdue")
+    wait_for_text(page, "main", "Go on to the inbox")
 
 
 def enter_formation(page: Page, folder: Path) -> None:

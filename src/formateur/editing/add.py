@@ -258,8 +258,8 @@ class _EventRequest:
             citation["sources"] = [source_id]
         elif not all("complete" in event for event in parsed.events):
             raise FormateurError(
-                "--source: it is missing; give an address such as https://… or a whole headline. "
-                "Only “Nothing else has happened” needs none"
+                "--source: needs an address such as https://… or a whole headline; "
+                "only “Nothing else has happened” does without"
             )
         # Merging may have renamed or left out what the file has.
         taken = [item.get("commits", item).get("id") for item in draft.written if not original]

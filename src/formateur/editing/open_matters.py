@@ -47,7 +47,7 @@ class OpenMatter(NamedTuple):
     @property
     def is_optional(self) -> bool:
         """True if a desk may choose not to follow it, since no later answer depends on it."""
-        return isinstance(self.what, Scheduled) and self.kind != "election"
+        return isinstance(self.what, Scheduled) and self.kind not in ("election", "confidence vote")
 
     def describe(self, situation: Situation) -> str:
         """Say what vote, election or mandate was due, and when."""
@@ -120,16 +120,17 @@ def open_questions(latest: Situation, today: date) -> list[OpenMatter]:
     """Return what must be answered before somebody says that nothing else happened until ``today``.
 
     A vote or a mandate of that very day would be gone the day after; another date stays. With
-    nothing else open, a won vote raises the question whether the government has taken office.
+    no other step due, a won vote raises the question whether the government has taken office.
     """
     matters = []
     for matter in open_matters(latest, today + ONE_DAY):
         if matter.day < today or not isinstance(matter.what, Scheduled):
             matters.append(matter)
     won = _won_vote(latest)
-    if won and not matters and complete_until(latest.polity) < today:
-        return [OpenMatter(won.day, "oath", won)]
-    return matters
+    is_step_due = any(not isinstance(matter.what, Scheduled) for matter in matters)
+    if won and not is_step_due and complete_until(latest.polity) < today:
+        matters.append(OpenMatter(won.day, "oath", won))
+    return sorted(matters, key=lambda matter: matter.day)
 
 
 def _dates(latest: Situation) -> Iterator[OpenMatter]:

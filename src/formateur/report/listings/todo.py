@@ -1,9 +1,10 @@
 """What an editor must do to bring some countries up to date: for the inbox, and as a report."""
 
+import re
+import shlex
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
-from shlex import quote as shell_quote
 from typing import NamedTuple
 
 from formateur.editing.open_matters import open_questions
@@ -50,7 +51,7 @@ class Todo:
     name: str
     known_to: date
     is_checked: bool  # that day is today
-    items: Sequence[InboxItem] = field(default=())
+    items: Sequence[InboxItem] = ()
 
     @property
     def questions(self) -> list[InboxItem]:
@@ -200,9 +201,14 @@ def _answer(item: InboxItem, outcome: Outcome) -> dict[str, str | None]:
     if not outcome.sentence:
         return {"label": outcome.label, "command": None}
     day = outcome.day if outcome.is_day_known else "DAY"
-    command = f"formateur add {item.place} {shell_quote(outcome.sentence)} --date {day}"
+    command = f"formateur add {item.place} {_as_argument(outcome.sentence)} --date {day}"
     if outcome.form != "complete":
         command += " --source URL"
     if outcome.form == "event.incident":  # any other event settles its date by itself
-        command += f" --set outcome_of={shell_quote(outcome.outcome_of)}"
+        command += f" --set outcome_of={_as_argument(outcome.outcome_of)}"
     return {"label": outcome.label, "command": command}
+
+
+def _as_argument(text: str) -> str:
+    """Quote a ``text`` as every shell reads it, unless one would run or expand a part of it."""
+    return shlex.quote(text) if re.search(r'["$`\\!]', text) else f'"{text}"'

@@ -29,8 +29,8 @@ from formateur.web.addresses import day_page, page_address, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
 from formateur.web.server import api
-from formateur.web.server.answering import edits, paste, views
-from formateur.web.server.answering.inbox_page import INBOX_PAGE, inbox_page
+from formateur.web.server.answering import daily_check, edits, paste, views
+from formateur.web.server.answering.inbox_page import InboxScreen
 from formateur.web.server.answering.result_page import ResultPage
 from formateur.web.server.answering.tools import describe_error
 from formateur.web.server.briefings import briefing_routes
@@ -39,8 +39,10 @@ from formateur.web.server.guards.security import HEALTH, Guard
 from formateur.web.server.guards.turns import MAX_OPEN_BYTES
 from formateur.web.server.replies import Reply, notice, redirect
 from formateur.web.server.request_models import (
+    DailyCheck,
     Day,
     Dismissal,
+    InboxQuery,
     Name,
     NewEvent,
     PageName,
@@ -53,6 +55,8 @@ from formateur.web.server.request_models import (
     Undo,
     UpdateQuery,
     UpdateRequest,
+    WayBack,
+    with_query,
 )
 from formateur.web.server.routing import (
     explain_missing,
@@ -171,10 +175,12 @@ async def update(
 
 
 @routes.post("/stop-update", status_code=303, response_class=Response)
-async def stop_update(server: ServerState, _author: Editor) -> Response:
+async def stop_update(
+    server: ServerState, _author: Editor, back: Annotated[WayBack, Form()] = ""
+) -> Response:
     """End the update that is under way; what has come is kept."""
     server.updater.stop()
-    return respond(redirect(page_address(UPDATE_PAGE)))
+    return respond(redirect(with_query(page_address(UPDATE_PAGE), back=back)))
 
 
 @routes.post("/review", status_code=303, response_class=Response)
@@ -199,12 +205,26 @@ async def updates(
 
 
 @routes.get("/inbox.html", response_class=HTMLResponse)
-async def inbox(request: Request, server: ServerState) -> str:
-    """Reports that are newer than the record, and dates that have passed without an outcome."""
-    day, may_write = today(), request.state.visitor.may_write
-    task = partial(inbox_page, day, may_write=may_write)
-    key = partial(fingerprint, ALL, INBOX_PAGE, day, may_write)
-    return await server.workers.cached(request, key, task)
+async def inbox(
+    query: Annotated[InboxQuery, Query()], request: Request, server: ServerState
+) -> str:
+    """What some countries lack: outcomes of dates, a look at reports, and today's check."""
+    visitor = request.state.visitor
+    if query.briefing and not visitor.is_known:  # the same whether or not there is one
+        raise HTTPException(HTTPStatus.NOT_FOUND, NOT_FOUND)
+    screen = InboxScreen(query, today(), visitor.may_write)
+    if not screen.is_whole_world:  # no fingerprint covers a briefing's file
+        return await server.workers.run(request, screen.html, "page")
+    return await server.workers.cached(request, partial(fingerprint, ALL, screen), screen.html)
+
+
+@routes.post("/check", status_code=303, response_class=Response)
+async def check(
+    form: Annotated[DailyCheck, Form()], request: Request, server: ServerState, author: Editor
+) -> Response:
+    """Say that nothing else has happened in some countries until today. It needs no source."""
+    task = partial(daily_check.save_checks, form, author, today())
+    return respond(await server.workers.run(request, task, "write"))
 
 
 @routes.get("/history.html", response_class=HTMLResponse)

@@ -2,6 +2,7 @@
 
 import datetime as dt
 from typing import Annotated, Any, Literal
+from urllib.parse import urlencode
 
 from fastapi import UploadFile
 from pydantic import BaseModel, Field, field_validator, model_validator
@@ -23,6 +24,29 @@ Day = Annotated[dt.date, Field(ge=FIRST_DAY, le=LAST_DAY, examples=["2026-11-02"
 Sentence = Annotated[str, Field(max_length=MAX_SENTENCE, examples=["Fico resigns"])]
 Assumption = Annotated[str, Field(max_length=MAX_TYPED, examples=["Fico resigns"])]
 SourceAddress = Annotated[str, Field(max_length=2000, examples=["https://example.org/report"])]
+INBOX = "inbox.html"
+# Only the inbox can be named, so that no link leads an editor to another site after saving.
+WayBack = Annotated[
+    str,
+    Field(
+        max_length=8000,
+        pattern=r"^(inbox\.html(\?[A-Za-z0-9_=&%+.~-]+)?)?$",
+        description="The screen of the inbox to return to.",
+    ),
+]
+
+
+def with_query(address: str, **parameters: str | list[str]) -> str:
+    """Return an ``address`` with those of some more ``parameters`` that are not empty.
+
+    Examples
+    --------
+    >>> with_query("inbox.html?place=iraq", saved="3fa9", back="")
+    'inbox.html?place=iraq&saved=3fa9'
+    """
+    query = urlencode({key: value for key, value in parameters.items() if value}, doseq=True)
+    separator = "&" if "?" in address else "?"
+    return address + separator + query if query else address
 
 
 class ScenarioQuery(BaseModel):
@@ -55,6 +79,9 @@ class EventEntry(BaseModel):
     is_new: bool = Field(default=False, description="It corrects no similar event.")
     follows: bool = Field(default=False, description="It is a newer count, or a later deal.")
     item: Name = Field("", description="The item of the inbox that it settles.")
+    answer: Name = Field("", description="The label of the answer that was chosen for that item.")
+    outcome_of: Sentence = Field("", description="What the date is called that it settles.")
+    back: WayBack = ""
     ends: list[Name] = Field([], max_length=MAX_ENDED, description="What is in doubt, and over.")
     shown: Name = Field("", description="The digest of the event that the last preview showed.")
 
@@ -88,7 +115,6 @@ class NewEvent(EventEntry):
 
     page: PageName
     typed: str = Field("", description="In place of a sentence: a typed event, as JSON.")
-    source: SourceAddress
     day: Day
     objections: int = Field(0, description="How many objections the preview showed.")
     version: Name = Field("", description="That of your file, when the preview was shown.")
@@ -110,6 +136,7 @@ class ResultQuery(BaseModel):
     page: PageName
     replaces: Name = Field("", description="The election that it corrects.")
     item: Name = Field("", description="The item of the inbox that it settles.")
+    back: WayBack = ""
     source: SourceAddress = ""
     day: Day | None = None
 
@@ -149,6 +176,7 @@ class Revert(BaseModel):
 
     page: PageName
     change: Name
+    back: WayBack = ""
 
 
 class Dismissal(BaseModel):
@@ -157,6 +185,27 @@ class Dismissal(BaseModel):
     page: PageName
     item: Name
     restore: bool = Field(default=False, description="It is not taken out, but brought back.")
+    back: WayBack = ""
+
+
+class InboxQuery(BaseModel):
+    """Which countries the inbox shows: some, those of a saved briefing, or else all."""
+
+    place: list[Name] = Field([], max_length=MAX_TICKED, description="Countries, by id or name.")
+    briefing: Name = Field("", description="The name of a saved briefing.")
+    saved: Name = Field("", description="The request that has just changed your files.")
+
+    @property
+    def address(self) -> str:
+        """The address of that screen."""
+        return with_query(INBOX, briefing=self.briefing, place=self.place)
+
+
+class DailyCheck(BaseModel):
+    """The polities in which nothing else has happened until today, by their ids."""
+
+    place: list[Name] = Field([], max_length=MAX_TICKED)
+    back: WayBack = ""
 
 
 class UpdateQuery(BaseModel):
@@ -165,6 +214,7 @@ class UpdateQuery(BaseModel):
     place: list[Name] = Field([], max_length=MAX_TICKED, description="The countries to tick.")
     kept: int | None = Field(None, ge=0, description="How many changes a review has just kept.")
     discarded: int | None = Field(None, ge=0, description="How many it has discarded.")
+    back: WayBack = ""
 
 
 class UpdateRequest(BaseModel):
@@ -176,6 +226,7 @@ class UpdateRequest(BaseModel):
     contact: str = Field(
         "", max_length=200, description="An address for Wikimedia, if none is kept."
     )
+    back: WayBack = ""
 
 
 class Review(BaseModel):
@@ -183,3 +234,4 @@ class Review(BaseModel):
 
     offer: list[Name] = Field([], max_length=MAX_TICKED)
     keep: bool
+    back: WayBack = ""

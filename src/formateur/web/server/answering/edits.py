@@ -27,12 +27,20 @@ from formateur.storage.files import load_or_library
 from formateur.storage.inbox import dismiss, restore
 from formateur.web.addresses import day_page, page_address
 from formateur.web.render import render, templates
-from formateur.web.server.answering.inbox_page import INBOX_PAGE, find_item
+from formateur.web.server.answering.inbox_page import find_item
 from formateur.web.server.answering.tools import digest_of, propose
 from formateur.web.server.answering.views import PlaceView, refusal
 from formateur.web.server.forms.event_forms import filled_in, open_form
 from formateur.web.server.replies import Reply, redirect
-from formateur.web.server.request_models import Dismissal, NewEvent, PageQuery, Revert, Undo
+from formateur.web.server.request_models import (
+    INBOX,
+    Dismissal,
+    NewEvent,
+    PageQuery,
+    Revert,
+    Undo,
+    with_query,
+)
 from formateur.web.server.routing import Target
 from formateur.web.server.user_files import UserFile
 
@@ -60,8 +68,9 @@ def keep_event(target: Target, form: NewEvent, author: Author, today: date) -> R
         proposal.write(author)
     except (FormateurError, OSError) as error:
         return _not_written(target, form, author, today, error)
-    # An event that cites the report, or settles the date, has taken it out already.
-    if form.item and find_item(proposal.draft.record, form.item, today):
+    # An event that cites the report has taken it out already. Only its outcome settles a date.
+    item = find_item(proposal.draft.record, form.item, today) if form.item else None
+    if item and item.report:
         dismiss(target.file.place, form.item, author.now())
     return _lead_to(proposal.situation_after, target, form, author)
 
@@ -108,6 +117,8 @@ def _not_written(
 
 def _lead_to(after: Situation, target: Target, form: NewEvent, author: Author) -> Reply:
     """Return the way to the page that shows a saved event, and tells its editor so."""
+    if form.back:
+        return redirect(with_query(form.back, saved=author.request))
     place = target.file.place
     is_latest = after.day >= min(after.period.kept_until, after.period.gap.after)
     address = page_address(place if is_latest else day_page(place, after.day))
@@ -139,12 +150,15 @@ def undo_event(target: Target, form: Undo, author: Author) -> Reply:
 
 
 def revert_change(target: Target, form: Revert, author: Author) -> Reply:
-    """Undo a change of the history, and lead back to that."""
+    """Undo a change of the history, and lead back to that or to the inbox."""
     try:
         undo_change(target.file.open(), form.change, author)
     except (FormateurError, OSError) as error:
-        return refusal("The change was not undone.", error, HISTORY_PAGE)
-    return redirect(page_address(HISTORY_PAGE))
+        history = read_history(target.file.path)
+        is_undone = any(item.is_saved and item.undoes == form.change for item in history)
+        if not (form.back and is_undone):  # else it was a double click, and the inbox shows it
+            return refusal("The change was not undone.", error, HISTORY_PAGE)
+    return redirect(form.back or page_address(HISTORY_PAGE))
 
 
 def dismiss_item(target: Target, form: Dismissal, author: Author, today: date) -> Reply:
@@ -157,8 +171,8 @@ def dismiss_item(target: Target, form: Dismissal, author: Author, today: date) -
         elif item:  # else a colleague has entered it meanwhile
             dismiss(place, form.item, author.now())
     except (FormateurError, OSError) as error:
-        return refusal("Nothing was changed.", error, INBOX_PAGE)
-    return redirect(page_address(INBOX_PAGE))
+        return refusal("Nothing was changed.", error, "inbox")
+    return redirect(form.back or INBOX)
 
 
 def history_page(files: Sequence[UserFile], place: str, page: int, *, may_write: bool) -> str:

@@ -1,107 +1,150 @@
-"""The inbox: newer reports, and dates that have passed without an outcome. It is the whole desk's.
+"""The inbox: the one screen that brings countries up to date. It is the whole desk's.
 
-An item opens the form for its event, filled in as far as the reader of sentences can. That is only
-a draft: nothing is saved until an editor has seen its effect, and keeps it.
+An answer or a report opens the form for its event, filled in as far as is known. That is only a
+draft: nothing is saved until an editor has seen its effect, and keeps it.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import NamedTuple
+from functools import cached_property
 
+from formateur.editing.change_log import read_history
 from formateur.editing.elections import complete_election
 from formateur.editing.form_values import as_form
 from formateur.editing.typed_events import FreeSentence, RecordEvent, TypedEvent
+from formateur.editing.undo import requested_change
+from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
+from formateur.importers.contact import read_contact
 from formateur.news.text import sentence_spans
-from formateur.record.catalog.library import library_polities
-from formateur.record.model.event import Authorship
+from formateur.record.catalog.library import library_polities, polity_id_of, user_record
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
-from formateur.report.document.messages import as_heading
+from formateur.report.document.messages import format_day, phrase
 from formateur.report.document.sections import Quotation
-from formateur.report.listings.newer_reports import quote
-from formateur.report.listings.stale import PassedDate, may_be_overdue, passed_dates
-from formateur.storage.files import load_or_library
-from formateur.storage.inbox import complete_until, newer_reports, polities_with_inbox, read_inbox
+from formateur.report.listings.stale import passed_dates
+from formateur.report.listings.todo import (
+    InboxItem,
+    Todo,
+    describe_attention,
+    first_questions,
+    inbox_items,
+    todo_list,
+)
+from formateur.spelling import fold_text
+from formateur.storage.briefings import SavedBriefing, last_issue, read_briefing
+from formateur.storage.lookup import find_in_library
 from formateur.syntax.normalization import extract_date
 from formateur.syntax.parser import add_people, build_event, parse_free_text
 from formateur.web.render import render, templates
+from formateur.web.server.request_models import INBOX, InboxQuery, with_query
 
-INBOX_PAGE = "inbox"
 ELECTION_FORMS = {"election": "election", "upper house election": "upper_house"}
 COUNTING = timedelta(days=14)  # within which a report is taken to be of that election
-MAX_SHOWN = 100  # of each kind of item
+RECENT = timedelta(days=183)
+MAX_SHOWN = 100  # reports, and dismissed items
 
 
-class InboxItem(NamedTuple):
-    """A ``report`` or a ``passed`` date of the polity with the id ``place``, and its ``name``."""
+@dataclass(frozen=True)
+class InboxScreen:
+    """The inbox for the countries of a ``query``; ``problems`` say what was just not saved."""
 
-    place: str
-    name: str
-    id: str
-    day: date
-    report: Quotation | None = None
-    passed: PassedDate | None = None
-    dismissed: Authorship | None = None
+    query: InboxQuery
+    today: date
+    may_write: bool
+    problems: Sequence[str] = ()
+
+    @cached_property
+    def briefing(self) -> SavedBriefing | None:
+        """The briefing whose countries it shows, if it shows one's."""
+        return read_briefing(self.query.briefing) if self.query.briefing else None
 
     @property
-    def is_undated(self) -> bool:
-        """True for a report whose ``day`` is only that on which it was fetched."""
-        return self.report is not None and self.report.date is None
+    def is_whole_world(self) -> bool:
+        """True if no countries were chosen."""
+        return not (self.query.briefing or self.query.place)
+
+    @cached_property
+    def todos(self) -> list[Todo]:
+        """What each of its countries lacks."""
+        if self.is_whole_world:
+            todos = todo_list(library_polities(), self.today)
+            return sorted(todos, key=lambda todo: fold_text(todo.name))
+        countries = self.briefing.countries if self.briefing else ()
+        return todo_list([*countries, *library_ids(self.query.place)], self.today)
+
+    @cached_property
+    def saved(self) -> dict[str, list[str]]:
+        """What the editor has just saved, with the names of the countries for which they did."""
+        saved: dict[str, list[str]] = {}
+        if not (self.query.saved and self.may_write):
+            return saved
+        for todo in self.todos:
+            with suppress(FormateurError, OSError):  # the country's page says what is wrong
+                if change := requested_change(FileDraft.open(todo.place), self.query.saved):
+                    text = " ".join(event.text for event in change.added)
+                    saved.setdefault(text, []).append(todo.name)
+        return saved
+
+    def check_of(self, todo: Todo) -> str | None:
+        """Return the id of the change that has marked a country as checked; None if none has."""
+        for change in read_history(user_record(todo.place)):
+            checked = [event.day for event in change.added if "complete" in event.data]
+            if change.is_saved and self.today in checked:
+                return change.id
+        return None
+
+    def short(self, day: date) -> str:
+        """Return a recent ``day`` without its year, also in January."""
+        return format_day(day, day if self.today - day <= RECENT else None)
+
+    def form_address(self, place: str, **parameters: str) -> str:
+        """Return the address of a form for a ``place``, from which saving leads back here."""
+        return with_query(f"{place}.html", **parameters, back=self.query.address) + "#server-add"
+
+    def html(self) -> str:
+        """Render it; raise `FormateurError` at an unknown country or briefing."""
+        items = [(todo, item) for todo in self.todos for item in todo.items]
+        items.sort(key=lambda pair: (not pair[1].is_undated, pair[1].day), reverse=True)
+        issue = last_issue(self.query.briefing) if self.briefing else None
+        templates().globals.update(url=None)  # it is on no public site
+        return render(
+            "inbox.html.j2",
+            in_site=True,
+            is_served=True,
+            here=INBOX,
+            title=self.briefing.title if self.briefing else "Inbox",
+            description=phrase("stale-attention", **describe_attention(self.todos)),
+            screen=self,
+            last_sent=issue.day if issue else None,
+            asking=first_questions(self.todos),
+            reports=[(todo, item) for todo, item in items if item.report and not item.dismissed],
+            quiet=[todo for todo in self.todos if not (todo.is_waiting or todo.is_checked)],
+            current=[todo for todo in self.todos if todo.is_current],
+            dismissed=[(todo, item) for todo, item in items if item.dismissed],
+            starts_update=not self.is_whole_world and valid_contact() is not None,
+            max_shown=MAX_SHOWN,
+        )
 
 
-def inbox_items(polity: Polity, today: date) -> Iterator[InboxItem]:
-    """Yield a polity's items that await an editor, and those that one has dismissed.
+def library_ids(places: Iterable[str]) -> list[str]:
+    """Return the id of each of some ``places``; raise `FormateurError` at an unknown one."""
+    return list(dict.fromkeys(polity_id_of(find_in_library(place)[0]) for place in places))
 
-    Examples
-    --------
-    >>> import formateur as fm
-    >>> [item.passed.kind for item in inbox_items(fm.load("Germany"), date(2030, 1, 1))][:1]
-    ['presidential election']
-    """
-    if not polity.is_in_library:
-        return
-    inbox, name = read_inbox(polity.id), as_heading(polity.name)
-    reports, last_day = newer_reports(polity), complete_until(polity)
-    reports += [
-        item for item in inbox.reports if item.id in inbox.dismissed and item.day > last_day
-    ]
-    for report in reports:
-        dismissed = inbox.dismissed.get(report.id)
-        yield InboxItem(polity.id, name, report.id, report.day, quote(report), None, dismissed)
-    for passed in passed_dates(polity.on(polity.ends), today):
-        dismissed = inbox.dismissed.get(passed.id)
-        yield InboxItem(polity.id, name, passed.id, passed.day, None, passed, dismissed)
+
+def valid_contact() -> str | None:
+    """Like `read_contact`, but one without an address is asked for again."""
+    try:
+        return read_contact()
+    except FormateurError:
+        return None
 
 
 def find_item(polity: Polity, item_id: str, today: date) -> InboxItem | None:
     """Return the item with an id; None if it has been entered, or never was there."""
     return next((item for item in inbox_items(polity, today) if item.id == item_id), None)
-
-
-def inbox_page(today: date, *, may_write: bool) -> str:
-    """Render the inbox of all polities, the newest items first."""
-    with_file, items = polities_with_inbox(), list[InboxItem]()
-    for polity_id in library_polities():
-        if polity_id in with_file or may_be_overdue(polity_id, today):
-            items += inbox_items(load_or_library(polity_id), today)
-    items.sort(key=lambda item: (not item.is_undated, item.day), reverse=True)
-    waiting = [item for item in items if not item.dismissed]
-    templates().globals.update(url=None)  # it is on no public site
-    return render(
-        "inbox.html.j2",
-        in_site=True,
-        is_served=True,
-        here=f"{INBOX_PAGE}.html",
-        title="Inbox",
-        description="Reports that are newer than the record, and dates that have passed.",
-        reports=[item for item in waiting if item.report],
-        dates=[item for item in waiting if item.passed],
-        dismissed=[item for item in items if item.dismissed],
-        max_shown=MAX_SHOWN,
-        may_write=may_write,
-    )
 
 
 def recent_polling_day(form: str, situation: Situation, reported: date) -> date | None:

@@ -172,7 +172,7 @@ class ResultPage:
         if not (form.day and form.source):
             raise FormateurError("give the day of the result, and where you read it")
         query = form.model_dump(
-            include={"source", "day", "replaces", "item"}, exclude_defaults=True
+            include={"source", "day", "replaces", "item", "back"}, exclude_defaults=True
         )
         query |= shown | {PREFIX + name: given for name, given in values.items()}
         address = f"{self.target.name}.html?{urlencode(query, doseq=True)}#server-add"

@@ -14,6 +14,7 @@ from formateur.editing.corrections import Original, PossibleCorrectionError
 from formateur.editing.doubts import Doubt
 from formateur.editing.elections import SeatTotalError
 from formateur.editing.open_matters import OpenMattersError
+from formateur.editing.outcomes import Outcome
 from formateur.editing.reference_names import pledge_labels
 from formateur.editing.typed_events import RecordEvent, TypedEvent, with_rest
 from formateur.editing.undo import UserEvent
@@ -31,14 +32,20 @@ from formateur.report.answers.scenario_report import describe_effect
 from formateur.report.document.sections import Quotations, Sentence, Table
 from formateur.report.lead.outlook import Outlook
 from formateur.report.listings.stale import as_passed_date
+from formateur.report.listings.todo import InboxItem
 from formateur.syntax.normalization import extract_date
 from formateur.web.addresses import day_page, page_address
-from formateur.web.server.answering.inbox_page import InboxItem
 from formateur.web.server.answering.remedies import for_browser
 from formateur.web.server.forms.controls import PREFIX, Values, all_controls
 from formateur.web.server.forms.event_forms import AnyForm, filled_in, form_title, fuller_form
 from formateur.web.server.forms.full_forms import FULL
-from formateur.web.server.request_models import MAX_SENTENCE, EventEntry, NewEvent, PageQuery
+from formateur.web.server.request_models import (
+    MAX_SENTENCE,
+    EventEntry,
+    NewEvent,
+    PageQuery,
+    with_query,
+)
 from formateur.web.server.user_files import UserFile
 
 OPENING_SENTENCES = 2
@@ -195,21 +202,22 @@ class Tools:
 
     def event_address(self, **changes: str) -> str:
         """Return the address that previews the typed event again, with some other parameters."""
-        names = {"form", "event", "source", "day", "replaces", "item", "news"}
+        names = {"form", "event", "source", "day", "replaces", "news"}
+        names |= {"item", "answer", "outcome_of", "back"}
         query = self.query.model_dump(include=names, exclude_defaults=True) | changes
         query |= {PREFIX + name: values for name, values in self.filled.items()}
         return f"{self.page}.html?{urlencode(query, doseq=True)}"
 
     def form_address(self, name: str) -> str:
         """Return the address of a blank form that keeps the sentence, the day and the source."""
-        kept = {"event", "source", "day", "replaces", "item"}
+        kept = {"event", "source", "day", "replaces", "item", "back"}
         query = {"form": name} | self.query.model_dump(include=kept, exclude_defaults=True)
         return f"{self.page}.html?{urlencode(query)}#server-add"
 
     @property
     def table_address(self) -> str:
         """The address of the page for a table of results, with the day and source typed so far."""
-        kept = {"source", "day", "replaces", "item"}
+        kept = {"source", "day", "replaces", "item", "back"}
         query = {"page": self.page} | self.query.model_dump(include=kept, exclude_defaults=True)
         if self.form and self.form.day:
             query.setdefault("day", self.form.day)
@@ -240,6 +248,17 @@ class Tools:
         return {item.suggestions_id: item.choices for item in controls if item.widget == "name"}
 
     @property
+    def answer(self) -> Outcome | None:
+        """The answer on the inbox's item that the editor has chosen, if they have."""
+        answers = self.item.answers if self.item else ()
+        return next((answer for answer in answers if answer.label == self.query.answer), None)
+
+    def address_of_answer(self, label: str) -> str:
+        """Return the address of the form for the answer with a ``label`` on the open item."""
+        query = {"item": self.query.item, "answer": label, "back": self.query.back}
+        return with_query(f"{self.page}.html", **query) + "#server-add"
+
+    @property
     def takes_news(self) -> bool:
         """True if the open form is that of a note, which may lead the brief of its day."""
         return self.form is not None and self.form.kind.removeprefix(FULL) in NOTES
@@ -258,11 +277,11 @@ class Tools:
         """Offer both answers on each matter of a ``question``."""
         situation = question.situation
         for matter in question.matters:
-            item = urlencode({"item": as_passed_date(matter, situation).id})
+            item = as_passed_date(matter, situation).id
             denied = replace(self, filled={"did_not_happen": [*question.denied, matter.kind]})
             denial = denied.event_address(form="complete", event="", day=str(situation.day))
-            outcome = f"{self.file.place}.html?{item}#server-add"
-            self.open_matters.append((matter.describe(situation), outcome, denial))
+            outcome = with_query(f"{self.file.place}.html", item=item, back=self.query.back)
+            self.open_matters.append((matter.describe(situation), f"{outcome}#server-add", denial))
 
     def pledges_beside(self, tables: Sequence[Table]) -> dict[str, str]:
         """Return by id what each pledge says, unless a row of the page's ``tables`` drops it."""
@@ -373,8 +392,11 @@ def propose(
         draft.name,
         day,
         event,
-        {"url": sent.source},
-        {"news": str(sent.news).lower()} if says_if_news else None,
+        {"url": sent.source} if sent.source.strip() else None,
+        {
+            "news": str(sent.news).lower() if says_if_news else None,
+            "outcome_of": sent.outcome_of or None,
+        },
         today=today,
         overlay=draft.path,
         replaces=sent.replaces,

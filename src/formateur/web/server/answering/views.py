@@ -12,6 +12,7 @@ from formateur.editing.change_log import StaleEditError
 from formateur.editing.corrections import PossibleCorrectionError, latest_originals
 from formateur.editing.elections import SeatTotalError
 from formateur.editing.open_matters import OpenMattersError
+from formateur.editing.outcomes import Outcome
 from formateur.editing.undo import requested_change, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
@@ -24,6 +25,7 @@ from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume, is_typed
 from formateur.report.listings.newer_reports import confirmation, report_counts, reports_section
+from formateur.report.listings.todo import InboxItem, inbox_items
 from formateur.report.wording.assemble import authors_of
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity
@@ -34,7 +36,6 @@ from formateur.web.addresses import day_page, page_address
 from formateur.web.render import templates
 from formateur.web.server.answering.correction_form import begin_correction
 from formateur.web.server.answering.inbox_page import (
-    InboxItem,
     find_item,
     read_report,
     recent_polling_day,
@@ -60,6 +61,7 @@ from formateur.web.server.forms.event_forms import (
     AnyForm,
     filled_in,
     form_for_date,
+    form_for_outcome,
     forms_by_subject,
     open_form,
     overdue_form,
@@ -221,10 +223,15 @@ class PlaceView:
         """Open an item of the inbox, a correction or a form; preview an event that was typed."""
         if self.query.item:
             tools.item = find_item(situation.polity, self.query.item, self.today)
+        if self.query.form == OVERDUE and (first := _first_question(situation, self.today)):
+            tools.item, tools.query = first, tools.query.model_copy(update={"item": first.id})
         if self.query.item and not (tools.item or tools.conflict):
             tools.conflict = "That item is no longer in the inbox: somebody may have entered it."
-        if tools.item and not self.query.source:
-            self._open_item(tools.item, situation, tools)
+        if tools.item and not (self.query.source or self.query.day):
+            if tools.answer:
+                self._open_answer(tools.answer, situation, tools)
+            else:
+                self._open_item(tools.item, situation, tools)
             return
         if self.query.form == CORRECT:
             last_day = max(tools.day, situation.day)
@@ -239,9 +246,17 @@ class PlaceView:
         """True unless the sentence or the ``form`` has only been opened, with what came before."""
         if form is None:
             return bool(self.query.event) and self.query.form != CORRECT
-        return bool(self.query.source) and bool(
-            self.filled or self.query.shown or not [*form.fields()]
-        )
+        if form.kind == "complete":  # it needs no source, and may have no field
+            return bool(self.query.day or self.query.source)
+        return bool(self.query.source) and bool(self.filled or self.query.shown)
+
+    def _open_answer(self, answer: Outcome, situation: Situation, tools: Tools) -> None:
+        """Fill in the form for an ``answer``; preview it if nothing is left to type."""
+        sent = {"form": answer.form, "day": answer.day, "outcome_of": answer.outcome_of}
+        tools.query = tools.query.model_copy(update=sent)
+        tools.form = form_for_outcome(answer, situation)
+        if answer.form == "complete":
+            self._preview_event(tools)
 
     def _open_item(self, item: InboxItem, situation: Situation, tools: Tools) -> None:
         """Fill in the form for an ``item`` of the inbox; preview it if its report could be read."""
@@ -264,8 +279,9 @@ class PlaceView:
             sent["day"] = None  # the editor finds it in the article
         tools.query = tools.query.model_copy(update=sent)
         tools.form = self._form(situation, tools)
-        if item.passed and not self.query.form:
-            tools.form = form_for_date(item.passed, situation, self.today)
+        if item.passed and self.query.form in ("", OVERDUE):
+            tools.form = form_for_date(item.answers, situation)
+            tools.query.outcome_of = item.answers[0].outcome_of
         if reading and not item.is_undated:
             self._preview_event(tools)
 
@@ -310,7 +326,7 @@ class PlaceView:
     def _form(self, situation: Situation, tools: Tools) -> AnyForm | None:
         kind = tools.query.form
         if kind == OVERDUE:
-            return overdue_form(situation, self.today)
+            return overdue_form(situation)
         return open_form(kind, situation, tools.filled)
 
     def _preview_event(self, tools: Tools) -> None:
@@ -330,6 +346,13 @@ class PlaceView:
             tools.ask_for_rest(question, event, day)
         except (FormateurError, OSError) as error:
             tools.reject_event(error)
+
+
+def _first_question(situation: Situation, today: date) -> InboxItem | None:
+    """Return the date that a polity has awaited longest; a called vote comes before any other."""
+    dates = [item for item in inbox_items(situation.polity, today) if item.passed]
+    votes = [item for item in dates if item.passed and item.passed.kind == "vote"]
+    return next((item for item in (*votes, *dates) if not item.dismissed), None)
 
 
 def _as_assumption(form: AnyForm, situation: Situation, tools: Tools) -> str:

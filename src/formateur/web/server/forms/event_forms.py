@@ -3,25 +3,22 @@
 ``full_forms.py`` has the forms for every other kind and field.
 """
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from formateur.analysis.findings.time_limits import is_mandate
-from formateur.analysis.goals.pending_votes import unreported_vote
 from formateur.constitution.step_text import step_label
 from formateur.editing import typed_events as typed
 from formateur.editing.elections import UNKNOWN, elected_chamber, has_upper_house, upper_house_size
 from formateur.editing.field_types import unpack_event
+from formateur.editing.outcomes import Outcome
 from formateur.editing.reference_names import ReferenceNames, pledge_labels
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
 from formateur.record.situation import Situation
-from formateur.report.listings.stale import PassedDate, passed_dates
 from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import enterable_milestones, voting_steps_for_office
 from formateur.voting.references import ReferenceKind
@@ -32,7 +29,6 @@ from formateur.web.server.forms.full_forms import FULL, FullForm, form_labels, v
 OVERDUE = "overdue"  # in place of a form's kind: the one for the outcome that is not on record
 CORRECT = "correct"  # the same, for the list of events that can be corrected
 NEW_PARTY_ROWS = 3
-NO_CONFIDENCE = re.compile(r"(?i)no.confidence|censure")
 # Where a new list may be said to stand, from 0 to 10.
 PLACES = {
     "1": "Far left",
@@ -306,8 +302,9 @@ class EventForm:
         """Return what the user's own deal suggests for a field of a form that is still blank."""
         situation = self.situation
         deal = situation.incoming
+        is_blank = not self.values or self.values == {"head": _named(deal.under, situation)}
         # The library's deal may be long dead. The preview adds its parties, if the head fits.
-        if self.values or deal.since is None or deal.since not in situation.gap:
+        if not is_blank or deal.since is None or deal.since not in situation.gap:
             return ()
         match self.kind, name:
             case "government", "cabinet":
@@ -508,59 +505,28 @@ def fuller_form(name: str) -> str | None:
     return None
 
 
-def overdue_form(situation: Situation, today: date) -> AnyForm:
-    """Return the form for the outcome that is not on record, filled in as far as is known."""
-    dates = sorted(passed_dates(situation, today), key=lambda passed: passed.kind != "vote")
-    for passed in dates:
-        if form := form_for_date(passed, situation, today):
-            return form
-    if situation.state.dissolution:
-        return EventForm("election", situation)
-    return _mandate_form(situation, today) or EventForm("government", situation)
+def overdue_form(situation: Situation) -> AnyForm:
+    """Return the form for what is awaited where no date has passed: an election or a government."""
+    return EventForm("election" if situation.state.dissolution else "government", situation)
 
 
-def form_for_date(passed: PassedDate, situation: Situation, today: date) -> AnyForm | None:
-    """Return the form for what came of a date that has ``passed``; None if none is made for it."""
-    match passed.kind:
-        case "vote":
-            return _called_vote_form(situation, today)
-        case "mandate":
-            return _mandate_form(situation, today)
-        case "election":
-            return EventForm("election", situation, day=passed.day)
-        case "upper house election" if has_upper_house(situation):
-            return EventForm("upper_house", situation, day=passed.day)
-        case "presidential election":
-            office = situation.procedure.head_of_state_office
-            if office and voting_steps_for_office(office, situation.procedure):
-                return EventForm("vote", situation, {"on": [office]}, passed.day)
-            return FullForm(f"{FULL}elected", situation, day=passed.day)
-        case "confidence vote":
-            # The record has one kind of date for both motions, and tells them apart by its title.
-            motion = "censure" if NO_CONFIDENCE.search(passed.question) else "confidence"
-            return EventForm("vote", situation, {"on": [motion]}, passed.day)
-    return None
+def form_for_outcome(outcome: Outcome, situation: Situation) -> AnyForm:
+    """Return the form for an ``outcome``, filled in as far as is known."""
+    values = {name: [value] for name, value in outcome.values.items() if value}
+    form_type = FullForm if outcome.form.startswith(FULL) else EventForm
+    return form_type(outcome.form, situation, values, outcome.day)
 
 
-def _called_vote_form(situation: Situation, today: date) -> EventForm | None:
-    called, procedure = unreported_vote(situation, today), situation.procedure
-    if called is None:
-        return None
-    candidate = called.candidate or next(iter(situation.nominees_in_question()), None)
-    is_investiture = [called.step] == voting_steps_for_office(procedure.leading_office, procedure)
-    values = {
-        "on": ["government" if is_investiture else called.step],
-        "candidate": _named(candidate, situation),
-    }
-    return EventForm("vote", situation, values, called.day)
-
-
-def _mandate_form(situation: Situation, today: date) -> EventForm | None:
-    for deadline in situation.deadlines:
-        if (mandate := situation.state.mandate) and is_mandate(deadline, situation):
-            values = {"person": _named(mandate.nominee, situation), "change": [""]}
-            return EventForm("mandate", situation, values, min(deadline.due, today))
-    return None
+def form_for_date(answers: Sequence[Outcome], situation: Situation) -> AnyForm:
+    """Return the form of the usual one of some ``answers``, without what tells it from the next."""
+    usual = answers[0]
+    values = {name: [value] for name, value in usual.values.items()}
+    for other in answers:
+        if other.form == usual.form:
+            values |= {
+                name: [""] for name in values if other.values.get(name) != usual.values[name]
+            }
+    return replace(form_for_outcome(usual, situation), values=values)
 
 
 def _named(person: str | None, situation: Situation) -> list[str]:

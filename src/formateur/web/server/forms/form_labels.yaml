@@ -4,7 +4,7 @@
 # Every form that is listed, by subject. `event.KIND` is a derived form, and any other a short one.
 subjects:
   Elections and seats:
-    [election, upper_house, milestone, event.scheduled, dissolution, seats, event.seats,
+    [election, upper_house, milestone, dissolution, seats, event.seats,
      event.count, event.elected]
   Votes and sittings:
     [vote, event.ballot, event.confidence_vote, call, event.calls, event.announces,
@@ -27,8 +27,8 @@ subjects:
      event.commits.demands, event.commits.opposition, event.changes, drop]
   Courts:
     [event.contests, event.ruling, event.deadline]
-  Anything else:
-    [event.incident, event.statement, complete]
+  Dates, and anything else:
+    [event.scheduled, event.incident, event.statement, complete]
 
 # What one row of a list or a table names, by its kind of reference.
 rows:
@@ -144,6 +144,8 @@ choices:
   what.ballot: A vote in parliament
   what.act: An official act
   what.election: A general election
+  what.budget: A vote on the budget
+  what.other: Anything else, such as provincial elections
   how.elected: Elected by parliament
   how.confidence: Given parliament’s confidence
   how.people: Elected by the people
@@ -577,7 +579,7 @@ forms:
       what: What
       due: When (2030-05-12, 2030-05 or 2030)
       latest: That is only the last date that the law allows
-      title: What to call it, such as “the regional elections”
+      title: What to call it, such as “the provincial elections”
   complete:
     title: Nothing else happened
     first:

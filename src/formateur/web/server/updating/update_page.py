@@ -10,16 +10,22 @@ from formateur.importers.contact import WHY_CONTACT, read_contact, save_contact
 from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import is_library_polity, library_polities
 from formateur.report.document.messages import as_heading
-from formateur.report.listings.newer_reports import report_counts
-from formateur.report.listings.stale import overdue_items
+from formateur.report.listings.todo import todo_list
 from formateur.spelling import fold_text
 from formateur.web.addresses import page_address
 from formateur.web.render import render, templates
+from formateur.web.server.answering.inbox_page import valid_contact
 from formateur.web.server.answering.remedies import for_browser
 from formateur.web.server.answering.tools import describe_error
 from formateur.web.server.answering.views import refusal
 from formateur.web.server.replies import Reply, redirect
-from formateur.web.server.request_models import Review, UpdateQuery, UpdateRequest
+from formateur.web.server.request_models import (
+    InboxQuery,
+    Review,
+    UpdateQuery,
+    UpdateRequest,
+    with_query,
+)
 from formateur.web.server.updating.offers import read_offers, withdraw_offers
 from formateur.web.server.updating.update_job import STEPS, Updater, UpdateRun
 
@@ -33,13 +39,13 @@ def start_update(updater: Updater, form: UpdateRequest, author: Author, today: d
         error = FormateurError("tick at least one country of the list")
         return refusal("Nothing was fetched.", error, UPDATE_PAGE)
     try:
-        if not _valid_contact():
+        if not valid_contact():
             save_contact(form.contact)
         run = UpdateRun(places=places, started=author.now(), with_discarded=form.with_discarded)
         updater.start(run, read_contact() or "", today)
     except (FormateurError, OSError) as error:
         return refusal("Nothing was fetched.", error, UPDATE_PAGE)
-    return redirect(page_address(UPDATE_PAGE))
+    return redirect(with_query(page_address(UPDATE_PAGE), back=form.back))
 
 
 def review_offers(form: Review, author: Author, today: date) -> Reply:
@@ -62,7 +68,7 @@ def review_offers(form: Review, author: Author, today: date) -> Reply:
     if problems:
         title = f"{done} of {len(set(form.offer))} changes were {action}."
         return refusal(title, FormateurError(" ".join(problems)), UPDATE_PAGE)
-    return redirect(f"{page_address(UPDATE_PAGE)}?{action}={done}")
+    return redirect(with_query(f"{page_address(UPDATE_PAGE)}?{action}={done}", back=form.back))
 
 
 def update_page(query: UpdateQuery, today: date, *, may_write: bool, is_running: bool) -> str:
@@ -73,6 +79,7 @@ def update_page(query: UpdateQuery, today: date, *, may_write: bool, is_running:
     chosen = [place for place in query.place if place in names]
     if not chosen and len(finished) < len(names):
         chosen = finished
+    todos = todo_list(finished, today)
     templates().globals.update(url=None)  # it is on no public site
     return render(
         "update.html.j2",
@@ -87,23 +94,17 @@ def update_page(query: UpdateQuery, today: date, *, may_write: bool, is_running:
         run=run,
         steps=list(STEPS),
         offers=[] if is_running else read_offers(),
-        overdue=overdue_items(finished, today),
-        reports=sum(report_counts().values()) if finished else 0,
+        questions=sum(len(todo.questions) for todo in todos),
+        reports=sum(len(todo.reports) for todo in todos),
+        inbox=query.back
+        or InboxQuery(place=finished if len(finished) < len(names) else []).address,
         names=sorted(names.items(), key=lambda pair: fold_text(pair[1])),
         chosen=chosen,
-        contact=_valid_contact(),
+        contact=valid_contact(),
         why_contact=WHY_CONTACT,
         name_polities=name_polities,
         reword=_reword,
     )
-
-
-def _valid_contact() -> str | None:
-    """Like `read_contact`, but one without an address is asked for again."""
-    try:
-        return read_contact()
-    except FormateurError:
-        return None
 
 
 def _heading(place: str) -> str:
