@@ -10,7 +10,7 @@ import pytest
 from formateur.cli import run
 
 Capture = pytest.CaptureFixture[str]
-COMMANDS = "brief why coalitions forecast timeline list serve page mcp add new check update read export reform"
+COMMANDS = "brief why coalitions forecast timeline list briefing serve page mcp add new check update read export reform"
 
 
 def test_help_lists_every_command_on_one_screen(

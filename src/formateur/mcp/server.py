@@ -62,7 +62,7 @@ class StrictServer(MCPServer):
                 match argument.get("anyOf"):  # the same in fewer words
                     case [{"type": kind} as given, {"type": "null"}] if "enum" not in given:
                         del argument["anyOf"]
-                        argument |= given | {"type": [kind, "null"]}
+                        argument.update(given, type=[kind, "null"])
             if "sections" in (tool.output_schema or {}).get("properties", ()):
                 tool.input_schema["properties"]["page"] = {"type": "integer"}
                 tool.input_schema["properties"]["compact"] = {"type": "boolean"}

@@ -41,6 +41,7 @@ from formateur.storage.briefings import Issue, SavedBriefing
 
 MAX_POINTS = 6  # so that a table of twelve countries still fits on the first page
 MAX_NAMED = 5
+FEW = 3  # countries, whose sections begin on the first page
 SOON = timedelta(days=90)
 
 
@@ -99,7 +100,8 @@ class BriefingDraft:
             Passage("warning", "", tuple(self._warnings())),
             overview,
         ]
-        legend = Passage("legend", "", tuple(_legend(overview, [*first_page, *later])))
+        topic = "legend" if len(self.parts) > FEW else "short_legend"
+        legend = Passage(topic, "", tuple(_legend(overview, [*first_page, *later])))
         sections = tuple(item for item in (*first_page, legend, *later) if not is_empty(item))
         return Report(
             "briefing", self.briefing.title, sections, date=self.day, sources=cite(sections)

@@ -122,14 +122,17 @@ def _seats(standing: Standing) -> str:
     if standing.seats is None:
         return "–"
     bound, mark = "≤" * standing.is_upper_bound, UNVERIFIED * standing.are_seats_unchecked
-    asides = []
+    seats, asides = standing.seats, []
     if standing.candidate:
         asides.append(phrase("briefing-seats-for", who=standing.candidate))
-    if standing.outside_support:
+    if standing.outside_support and not seats:  # a cabinet of no party
+        seats = standing.outside_support
+        asides.append(phrase("briefing-seats-all-outside"))
+    elif standing.outside_support:
         asides.append(phrase("briefing-seats-outside", seats=standing.outside_support))
     if standing.is_outgoing_chamber:
         asides.append(phrase("briefing-seats-outgoing"))
-    return f"{bound}{standing.seats}/{standing.members}{mark}\n{'; '.join(asides)}".strip()
+    return f"{bound}{seats}/{standing.members}{mark}\n{'; '.join(asides)}".strip()
 
 
 def _dated(line: DatedLine) -> str:

@@ -2,6 +2,9 @@
 
 from typing import NamedTuple
 
+from formateur.analysis.stability import CabinetType
+from formateur.record.derived.party_sizes import is_chamber_pending
+from formateur.record.derived.provenance import is_remainder
 from formateur.record.state.tenure import Tenure
 from formateur.report.document.evidence import is_any_unchecked
 from formateur.report.document.sections import evidence_in

@@ -45,6 +45,7 @@ BRIEFING_STYLES = {
     "warning": "Warning",
     "overview": "Overview",
     "legend": "Legend",
+    "short_legend": "Small",
     "dateline": "Dateline",
     "comment": "Comment",
     "more": "Small",

@@ -53,6 +53,7 @@ briefing-no-leader = { $status ->
 }
 briefing-seats-for = for { $who }
 briefing-seats-outside = +{ $seats } outside
+briefing-seats-all-outside = all outside support
 briefing-seats-outgoing = outgoing chamber
 briefing-change = { $kind ->
     [unanswered] Outcome not on record
