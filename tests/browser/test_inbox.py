@@ -75,7 +75,9 @@ def test_news_goes_from_the_inbox_to_the_brief_and_a_scenario_needs_no_sentence(
     click(page, "button", "See the effect")
     click(page, "button", "Keep it")
     assert fm.load("Spain").on("2023-07-23").side_of("aurora") == "cabinet"
-    expect(page.get_by_text("wins the most seats")).to_have_count(0)
+    expect(page.get_by_text("wins the most seats")).to_be_hidden()  # it is taken out
+    page.goto("spain.html")
+    expect(page.locator(".server-reports")).to_have_count(0)
 
     page.goto("germany.html")
     page.get_by_label("What if", exact=True).fill("SPD leaves the cabinet")
