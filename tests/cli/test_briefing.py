@@ -99,6 +99,20 @@ def test_an_issue_stays_the_same_on_its_day_and_is_stored_once():
     assert lines(fm.briefing("weekly", date=MONDAYS[1]), "changes") == []
 
 
+def test_page_one_tells_a_fall_even_after_a_formation_of_the_same_week():
+    add("Slovakia", "2025-12-02", "Hlas leaves the cabinet")
+    add("France", "2025-12-02", "Anne Exemple forms a government of MoDem")
+    add("France", "2025-12-05", "Exemple resigns")
+    report = fm.briefing("Slovakia", "France", date=MONDAYS[0])
+    assert "Exemple resigned" in lines(report, "points")[0].partition(". ")[0]
+    assert "Exemple resigned" in cells(report, "changed")["France"]
+
+
+def test_a_check_alone_marks_nothing_as_the_authors():
+    add("Slovakia", "2025-12-08", "Nothing else has happened")
+    assert "‡" not in fm.briefing("Slovakia", date=MONDAYS[0]).render()
+
+
 def test_not_checked_is_never_no_change():
     add("Slovakia", "2025-12-08", "Nothing else has happened")
     add("France", "2025-12-04", "Nothing else has happened")

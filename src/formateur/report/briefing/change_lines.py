@@ -9,7 +9,7 @@ from typing import NamedTuple
 from formateur.record.events import CompleteRecord, Scheduled
 from formateur.report.briefing.since_last_issue import Correction, RecordedEvent
 from formateur.report.document.messages import format_short_day, join, phrase, say_note
-from formateur.report.document.sections import DatedLine, Sentence
+from formateur.report.document.sections import DatedLine, Sentence, told_in
 from formateur.report.events.items import Weight
 from formateur.report.timeline.chronology import with_unique_ids
 from formateur.report.timeline.event_lines import EventLine
@@ -52,7 +52,7 @@ def change_lines(new: Sequence[RecordedEvent], since: date) -> list[ChangeLine]:
         for line in _event_lines(list(events.values())):
             event = events[line.entry.key]
             sentences = [with_unique_ids(item, event.period) for item in line.sentences]
-            is_late = event.day <= since
+            is_late = event.day < since  # an issue may go out before its day is over
             lines.append(ChangeLine(event, line.weight, tuple(sentences[:MAX_SENTENCES]), is_late))
     return lines
 
@@ -61,6 +61,19 @@ def weightiest(lines: Sequence[ChangeLine]) -> list[ChangeLine]:
     """Return the `MAX_CHANGES` weightiest ``lines`` and all that are essential, in their order."""
     ranked = sorted(lines, key=lambda line: line.weight)
     return [line for line in lines if line.is_essential or line in ranked[-MAX_CHANGES:]]
+
+
+def main_change(lines: Sequence[ChangeLine]) -> ChangeLine | None:
+    """Return the weightiest of some ``lines``; of elections, falls and formations, the last."""
+    return max(reversed(lines), key=lambda line: min(line.weight, Weight.ELECTION), default=None)
+
+
+def as_headline(line: ChangeLine) -> Sentence:
+    """Return a ``line``'s news with its day and country, as the brief of that evening opens."""
+    event, told = line.event, line.sentences[0]
+    headline = Evening(event.period, event.day, (event.entry,)).outlook.lead[0]
+    is_same_news = headline.tells[:1] and headline.tells[0].identity in told_in(told)
+    return with_unique_ids(headline, event.period) if is_same_news else told
 
 
 def correction_line(correction: Correction, today: date) -> DatedLine:

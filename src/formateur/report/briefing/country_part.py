@@ -13,8 +13,10 @@ from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.report.briefing.change_lines import (
     ChangeLine,
+    as_headline,
     change_lines,
     correction_line,
+    main_change,
     restate,
     weightiest,
 )
@@ -42,13 +44,15 @@ from formateur.report.document.sections import (
     revise,
     told_in,
 )
+from formateur.report.events.items import Weight
 from formateur.report.lead.outlook import Outlook
 from formateur.report.listings.stale import undismissed_dates
 from formateur.report.parts.legal_limits import describe_limits, limit_lines
 from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
 from formateur.report.timeline.chronology import with_unique_ids
 from formateur.report.wording.assemble import is_empty, mark_if_own
-from formateur.report.wording.drafts import compose_line
+from formateur.report.wording.drafts import compose_line, draft, following
+from formateur.report.wording.naming import Names
 from formateur.report.wording.what_to_check import list_doubts, without_spare_marks
 from formateur.storage.briefings import KnownRecord
 from formateur.storage.inbox import complete_until
@@ -133,7 +137,9 @@ def country_part(polity: Polity, since: date, day: date, known: KnownRecord | No
     ('Friedrich Merz', '6 May')
     """
     situation, changes = polity.on(day), find_changes(polity, since, day, known)
-    outlook, lines = Outlook(situation, tells_news=False), change_lines(changes.new, since)
+    lines = change_lines(changes.new, since)
+    listed = frozenset(line.event.entry.key for line in lines if line.is_essential)
+    outlook = Outlook(situation, tells_news=False, listed=listed)
     upcoming = upcoming_dates(situation)
     ahead = [due for due in upcoming if day <= due.day <= day + CALENDAR]
     near = next((due for due in ahead if due.day <= day + (day - since)), None)
@@ -143,17 +149,19 @@ def country_part(polity: Polity, since: date, day: date, known: KnownRecord | No
     headline, *others = outlook.lead
     if is_in_focus and unanswered and all(item.tag is not Tag.UNREPORTED for item in others):
         others.append(_describe_unanswered(unanswered, day))
-    opening: list[Section] = [Lead((mark_if_own(headline, situation),))]
+    if any(entry.event.kind != "complete" and not entry.is_note for entry in polity.added):
+        headline = mark_if_own(headline, situation)  # a check alone adds no fact
+    opening: list[Section] = [Lead((headline,))]
     if is_in_focus:
-        opening = [Lead((mark_if_own(headline, situation), *others)), *outlook.standing_counts[:1]]
+        opening = [Lead((headline, *others)), *outlook.standing_counts[:1]]
     first, *bars = _as_own(without_spare_marks(opening), situation)
     lead = cast("Lead", first)
     body = [*bars, *_changes(lines, changes, lead, day)]
     limits = _as_own(describe_limits(situation, day), situation)
     body.append(Passage("limits", phrase("briefing-limits"), limits))
     dates = _diary(ahead, changes if known else None, day)
-    points = _points(lead, situation, near, has_news=bool(lines)) if is_in_focus else ()
-    main = max(reversed(lines), key=lambda line: line.weight, default=None)
+    main = main_change(lines)
+    points = _points(lead, situation, main, near) if is_in_focus else ()
     printed = [lead, *body, *(item.line for item in dates)]
     return CountryPart(
         polity.id,
@@ -213,12 +221,20 @@ def _describe_unanswered(line: DatedLine, today: date) -> Sentence:
 
 
 def _points(
-    lead: Lead, situation: Situation, near: UpcomingDate | None, *, has_news: bool
+    lead: Lead, situation: Situation, main: ChangeLine | None, near: UpcomingDate | None
 ) -> tuple[Sentence, ...]:
-    """Return the state of play and what is unanswered, or only the date that puts it in focus."""
+    """Return the state of play and what is unanswered, or only the date that puts it in focus.
+
+    If a government has come or gone by the ``main`` news, that comes first.
+    """
     headline = lead.sentences[0]
     unreported = tuple(item for item in lead.sentences[1:] if item.tag is Tag.UNREPORTED)[:1]
-    if has_news or situation.awaits_government or situation.state.dissolution:
+    if main and main.weight >= Weight.FALL and not is_told(main.sentences[0], told_in(headline)):
+        news, head = as_headline(main), Names(situation).head
+        if head and head in news.text:
+            headline = following(headline, [draft("", who=head)])
+        return (news, headline, *unreported)
+    if main or situation.awaits_government or situation.state.dissolution:
         return (headline, *unreported)
     if near and not unreported:
         return (_as_own(compose_line(situation, near.draft), situation),)

@@ -240,7 +240,7 @@ class WordWriter:
 
     def _bar_cell(self, cell: BarCell, edges: str) -> str:
         name = self._paragraph(
-            "Bar Text", [Span(cell.name, color=cell.ink)], '<w:jc w:val="center"/>'
+            "Bar Text", [Span(cell.name, color=cell.ink)], f'{KEEP_WITH_NEXT}<w:jc w:val="center"/>'
         )
         return _cell(name, cell.width, f'{edges}{_shading(cell.color)}<w:vAlign w:val="center"/>')
 
@@ -257,7 +257,9 @@ class WordWriter:
             label = [Span(bar.label, "bold")] if has_label else []
             placement = f'<w:spacing w:after="20"/><w:ind w:{side}="70"/><w:jc w:val="{side}"/>'
             merged = f'<w:gridSpan w:val="{stop - start}"/>{_edges(bar, start, stop)}'
-            yield _cell(self._paragraph("Bar Text", label, placement), width, merged)
+            yield _cell(
+                self._paragraph("Bar Text", label, KEEP_WITH_NEXT + placement), width, merged
+            )
 
 
 def _placement(paragraph: Paragraph, previous: Block | None) -> str:

@@ -146,6 +146,7 @@ class Outlook:
     """The lead and the bars of a situation; each is worked out at its first use.
 
     Unless it ``tells_news`` it has only the state of play, for a report that lists the news apart.
+    No sentence after the first then merely retells the ``listed`` events, given by their keys.
 
     Examples
     --------
@@ -156,6 +157,7 @@ class Outlook:
 
     situation: Situation = field(repr=False)
     tells_news: bool = True
+    listed: frozenset[tuple[str, int]] = frozenset()
 
     @cached_property
     def assessment(self) -> Assessment:
@@ -275,7 +277,12 @@ class Outlook:
         opening = self._with_own_news(opening, reasons + closing)
         opening, closing = self._without_spare(opening + reasons, closing)
         closing += lead_dates.added_dates(self.situation)
-        return opening + self._option(opening) + closing + self._meanwhile(opening)
+        first, *later = opening + self._option(opening) + closing + self._meanwhile(opening)
+        return [first, *(message for message in later if not self._retells_listed(message))]
+
+    def _retells_listed(self, message: Draft) -> bool:
+        is_plain = message.entries and not (message.evidence or message.tag or message.is_standing)
+        return bool(is_plain) and all(entry.key in self.listed for entry in message.entries)
 
     def _option(self, told: list[Draft]) -> list[Draft]:
         """Give the newest live option, unless a count, or a sentence that is ``told``, has one."""
