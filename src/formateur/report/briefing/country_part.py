@@ -24,8 +24,8 @@ from formateur.report.briefing.since_last_issue import RecordChanges, find_chang
 from formateur.report.briefing.standing_cells import Standing, find_standing
 from formateur.report.document.messages import (
     as_heading,
-    format_day,
     format_due,
+    format_short_day,
     phrase,
     say_note,
     without_mark,
@@ -46,7 +46,7 @@ from formateur.report.document.sections import (
 )
 from formateur.report.events.items import Weight
 from formateur.report.lead.outlook import Outlook
-from formateur.report.listings.stale import undismissed_dates
+from formateur.report.listings.stale import passed_dates
 from formateur.report.parts.legal_limits import describe_limits, limit_lines
 from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
 from formateur.report.timeline.chronology import with_unique_ids
@@ -55,7 +55,7 @@ from formateur.report.wording.drafts import compose_line, draft, following
 from formateur.report.wording.naming import Names
 from formateur.report.wording.what_to_check import list_doubts, without_spare_marks
 from formateur.storage.briefings import KnownRecord
-from formateur.storage.inbox import complete_until
+from formateur.storage.inbox import complete_until, read_inbox
 
 CALENDAR = timedelta(days=365)  # how far ahead dates are kept
 
@@ -148,7 +148,7 @@ def country_part(polity: Polity, since: date, day: date, known: KnownRecord | No
 
     headline, *others = outlook.lead
     if is_in_focus and unanswered and all(item.tag is not Tag.UNREPORTED for item in others):
-        others.append(_describe_unanswered(unanswered, day))
+        others += unanswered.sentences
     if any(entry.event.kind != "complete" and not entry.is_note for entry in polity.added):
         headline = mark_if_own(headline, situation)  # a check alone adds no fact
     opening: list[Section] = [Lead((headline,))]
@@ -209,15 +209,22 @@ def _due_line(due: UpcomingDate, today: date) -> DatedLine:
 def _first_unanswered(
     situation: Situation, upcoming: Sequence[UpcomingDate], today: date
 ) -> DatedLine | None:
-    """Return the first date that has passed with no outcome, unless an editor has dismissed it."""
-    days = {day for day, _ in undismissed_dates(situation, today)}
-    return next((_due_line(due, today) for due in upcoming if due.day in days), None)
-
-
-def _describe_unanswered(line: DatedLine, today: date) -> Sentence:
-    text = without_mark(line.sentences[0]).text.removesuffix(".")
-    day = format_day(line.date or today, today)
-    return say_note("briefing-unanswered", text=text, date=day).tagged(Tag.UNREPORTED)
+    """Return the first date that has passed with no outcome, unless the desk does not follow it."""
+    dismissed = read_inbox(situation.polity.id).dismissed
+    for passed in passed_dates(situation, today):
+        if passed.matter.is_optional and passed.id in dismissed:
+            continue
+        due = next((due for due in upcoming if due.day == passed.day), None)
+        if due:
+            when, words = format_due(due.day, due.precision, today), without_mark(due.sentence)
+            text = phrase("briefing-was-due", date=when, text=words.text.removesuffix("."))
+        elif passed.kind == "deadline":  # the law's own day, which nobody was waiting for
+            continue
+        else:
+            text = passed.matter.describe(situation)
+        note = say_note("briefing-unanswered", text=text).tagged(Tag.UNREPORTED)
+        return DatedLine(passed.day, format_short_day(passed.day, today), (note,))
+    return None
 
 
 def _points(
