@@ -207,7 +207,7 @@ def test_a_reader_gets_the_screen_without_its_buttons(
         screen = Page(reader, WEEKLY)
         assert Page(reader, "check", QUIET).status == 403
     assert "Government watch" in screen.text()
-    assert screen.soup.select("main :is(button, input, a[href*=server-add])") == []
+    assert screen.soup.select("main :is(form, button, input, a[href*=server-add])") == []
 
 
 @pytest.mark.parametrize("back", ["//example.org", "history.html", "inbox.html?a=<b>"])
