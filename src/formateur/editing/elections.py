@@ -214,7 +214,9 @@ class _SeatHolders:
         seats: dict[str, dict[str, int]] = {}
         for written, number in results:
             name, _, group = written.removesuffix(")").rpartition(" (")
-            name, group = (name, group.lower()) if group.lower() in groups else (written, "")
+            # Ireland's chair is both a holder of a seat and a group.
+            has_group = bool(name) and group.lower() in groups
+            name, group = (name, group.lower()) if has_group else (written, "")
             party = self.find(name)
             if party == LEFT_OUT:
                 continue
