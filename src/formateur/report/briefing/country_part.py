@@ -85,7 +85,7 @@ class CountryPart:
     news, weight, more_news
         The weightiest change, its weight (-1 without any), and the number of the others.
     unanswered
-        The first date that has passed without an outcome on record.
+        The first date that has passed without an outcome; its ``when`` also says what was due.
     dates, limits
         What is on record for the year ahead, and what the law allows at the most.
     record
@@ -223,7 +223,9 @@ def _first_unanswered(
         else:
             text = passed.matter.describe(situation)
         note = say_note("briefing-unanswered", text=text).tagged(Tag.UNREPORTED)
-        return DatedLine(passed.day, format_short_day(passed.day, today), (note,))
+        title = getattr(passed.matter.what, "title", None)
+        when = f"{title or passed.kind}, {format_short_day(passed.day, today)}"
+        return DatedLine(passed.day, when, (note,))
     return None
 
 

@@ -66,8 +66,8 @@ briefing-not-since = not checked since
 briefing-more-changes = { SPELL($number) } more { AGREE($number, one: "change", other: "changes") }
 briefing-also-correction = a correction
 briefing-due = { $is_alone ->
-    [yes] due { $date }
-   *[no] no outcome on record for { $date }
+    [yes] { $date }
+   *[no] no outcome on record: { $date }
 }
 briefing-no-date = None on record for the year ahead
 briefing-was = was { $rating }
