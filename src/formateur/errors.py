@@ -25,7 +25,7 @@ from typing import Any, NamedTuple
 
 MAX_QUOTED = 100  # characters
 SENTENCE_LIST_ADVICE = "'formateur list --sentences' lists what can be said"
-DATE_FORM_ADVICE = "a date to come has the form “An election, or any date to come” ('scheduled')"
+DATE_FORM_ADVICE = "a date to come has the form “An election, or any date to come”"
 MAX_NAMES_LISTED = 10
 
 

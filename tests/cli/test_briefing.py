@@ -108,6 +108,20 @@ def test_page_one_tells_a_fall_even_after_a_formation_of_the_same_week():
     assert "Exemple resigned" in cells(report, "changed")["France"]
 
 
+def test_page_one_opens_with_each_countrys_news_and_says_what_was_corrected():
+    save_weekly()
+    add("Slovakia", "2025-12-03", "Hlas leaves the cabinet")
+    (point,) = send(MONDAYS[0]).find(Chronology)[0].lines
+    assert (point.place, [item.key[:4] for item in point.sentences]) == (
+        "Slovakia, 3 December",
+        ["news", "gove"],
+    )
+    succeed("check Slovakia --drop 1")
+    report = fm.briefing("weekly", date=MONDAYS[1])
+    assert cells(report, "changed")["Slovakia"].startswith("Correction. Withdrawn: “Hlas")
+    assert "Withdrawn: “Hlas" in lines(report, "points")[0]
+
+
 def test_a_check_alone_marks_nothing_as_the_authors():
     add("Slovakia", "2025-12-08", "Nothing else has happened")
     assert "‡" not in fm.briefing("Slovakia", date=MONDAYS[0]).render()

@@ -12,7 +12,7 @@ from formateur.constitution.consequences import purpose_of
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.elections import elected_chamber, upper_house_size
 from formateur.editing.open_matters import OpenMattersError, open_questions
-from formateur.editing.outcomes import Outcome
+from formateur.editing.outcomes import PossibleOutcome
 from formateur.editing.typed_events import NothingElse, RecordEvent, TypedEvent
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import format_date
@@ -42,7 +42,7 @@ def propose(
     return propose_event(place, day, event, SOURCE, given, **options)
 
 
-def what_only_news_tells(answer: Outcome, latest: fm.Situation) -> dict[str, list[str]]:
+def what_only_news_tells(answer: PossibleOutcome, latest: fm.Situation) -> dict[str, list[str]]:
     """Return what an editor has to type into the form of an ``answer``: a day, a name, or seats."""
     later, values = [str(answer.day + LATER)], answer.values
     if answer.label == "Postponed":
@@ -68,7 +68,7 @@ def what_only_news_tells(answer: Outcome, latest: fm.Situation) -> dict[str, lis
 
 
 def enter(
-    item: InboxItem, answer: Outcome, latest: fm.Situation, before: Proposal | None
+    item: InboxItem, answer: PossibleOutcome, latest: fm.Situation, before: Proposal | None
 ) -> Proposal:
     form = form_for_outcome(answer, latest)
     form.values.update(what_only_news_tells(answer, latest))
@@ -86,7 +86,7 @@ def has_government_won(event: object, after: fm.Situation) -> bool:
     return (event.outcome == "passed") != (purpose_of(after.procedure, event.step) == "censure")
 
 
-def check_meaning(item: InboxItem, answer: Outcome, saved: Proposal, today: date) -> None:
+def check_meaning(item: InboxItem, answer: PossibleOutcome, saved: Proposal, today: date) -> None:
     record, after = saved.draft.record, saved.situation_after
     event = max(record.added, key=lambda entry: entry.index)
     assert event.day == answer.day
@@ -113,7 +113,7 @@ def check_meaning(item: InboxItem, answer: Outcome, saved: Proposal, today: date
 
 
 def ways_to_enter(
-    item: InboxItem, answer: Outcome, latest: fm.Situation, before: Proposal | None
+    item: InboxItem, answer: PossibleOutcome, latest: fm.Situation, before: Proposal | None
 ) -> Iterator[Proposal]:
     """Yield an ``answer`` as its form saves it and, if it has one, as its sentence does."""
     yield enter(item, answer, latest, before)

@@ -54,6 +54,7 @@ COMMANDS: Mapping[str, Mapping[str, Callable[..., object]]] = {
 EPILOGS = {"list": listing.EXAMPLES, "briefing": briefing_command.EXAMPLES}
 DATE_OPTIONS = ("--date", "--since")
 DATE_IN_WORDS = re.compile(r"\d{1,2}\.? [^\W\d]{3,}(,? \d{4})?|[^\W\d]{3,} \d{1,2},? \d{4}")
+TYPERS_ASIDE = ", to copy it or customize the installation"  # the help must fit on one screen
 PYTHON_TYPE = re.compile(r" <[^|]*>$")
 
 
@@ -155,6 +156,7 @@ def _write_parameters(command: Any, ctx: Any, formatter: Any) -> None:
             rows = [
                 (name.partition(" <")[0], text.removesuffix("  [required]")) for name, text in rows
             ]
+        rows = [(name, text.replace(TYPERS_ASIDE, "")) for name, text in rows]
         if rows:
             with formatter.section(heading):
                 formatter.write_dl([(PYTHON_TYPE.sub("", name), text) for name, text in rows])

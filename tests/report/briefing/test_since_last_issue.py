@@ -101,3 +101,15 @@ def test_other_figures_are_one_correction_and_no_news():
     changes = find_changes(with_own(library, moves[1:], library.ends), day, day + WEEK, known)
     ((before, now),) = changes.corrections
     assert (changes.new, before.facts["seats"]["sd"], now.entry.what.moves["sd"]) == ([], 2, 3)
+
+
+def test_a_doubt_names_its_date_and_is_only_about_what_is_printed():
+    day = date(2025, 5, 6)
+    titles = {"2025-06-01": "the near congress", "2026-03-01": "the far congress"}
+    dates = [
+        {"date": str(day), "scheduled": {"what": "other", "due": due, "title": title}}
+        for due, title in titles.items()
+    ]
+    polity = with_own(release(fm.load("Germany").formation("germany-2025"), day), dates, day)
+    doubts = country_part(polity, day - WEEK, day, None).doubts
+    assert ("the date of the near congress" in doubts, "far congress" in doubts) == (True, False)

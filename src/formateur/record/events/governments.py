@@ -45,7 +45,7 @@ SCHEDULED_LABELS = {
     "upper house election": "the election of the upper house",
     "referendum": "a referendum",
     "first sitting": "the first sitting of the new parliament",
-    "budget": "the budget",
+    "budget": "the vote on the budget",
     "confidence vote": "a vote of confidence",
     "handover": "the handover",
 }

@@ -11,7 +11,7 @@ from functools import cached_property
 
 from formateur.record.catalog.countries import name_polities
 from formateur.record.model.ranges import ONE_DAY
-from formateur.report.briefing.country_part import CALENDAR, CountryPart
+from formateur.report.briefing.country_part import CALENDAR, PRINTED, CountryPart
 from formateur.report.briefing.overview import UNVERIFIED, describe_rating, overview_table
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import (
@@ -39,9 +39,10 @@ from formateur.report.document.sections import (
 from formateur.report.wording.assemble import is_empty
 from formateur.storage.briefings import Issue, SavedBriefing
 
-MAX_POINTS = 6  # so that a table of twelve countries still fits on the first page
+# Of countries and of characters, so that a table of twelve still fits on the first page.
+MAX_POINTS, POINTS_LENGTH = 6, 850
 MAX_NAMED = 5
-FEW = 3  # countries, whose sections begin on the first page
+FEW = 3  # countries: they always get key sentences, and their sections begin on the first page
 SOON = timedelta(days=90)
 
 
@@ -118,18 +119,16 @@ class BriefingDraft:
         return " · ".join(filter(None, [last, self.briefing.subtitle]))
 
     def _points(self) -> Chronology:
-        focus = [part for part in self.ranked if part.is_in_focus][:MAX_POINTS]
-        lines = [DatedLine(None, "", part.points, self._dated_name(part)) for part in focus]
+        """Give the first countries in focus their key sentences, as far as the page has room."""
+        lines, room = list[DatedLine](), POINTS_LENGTH
+        for point in [part.point for part in self.ranked if part.point][:MAX_POINTS]:
+            room -= sum(len(sentence.text) for sentence in point.sentences)
+            if room >= 0 or len(lines) < FEW:
+                lines.append(point)
         if not lines and not all(part.is_unchecked for part in self.parts):
             is_checked = all(part.known_to == self.day for part in self.parts)
             lines = [DatedLine(None, "", (say_note("briefing-quiet", is_checked=is_checked),))]
         return Chronology("points", "", tuple(lines))
-
-    def _dated_name(self, part: CountryPart) -> str:
-        """Name a country, with the day of its state of play if that may well be over."""
-        if part.as_of == self.day or not (part.is_unchecked or part.unanswered):
-            return part.name
-        return phrase("briefing-as-of", place=part.name, date=format_day(part.as_of, self.day))
 
     def _warnings(self) -> Iterator[Sentence]:
         """Say where silence means nothing, and whose news rests on no reliable source."""
@@ -184,7 +183,7 @@ class BriefingDraft:
         """Return the dates of the record, the legal limits and the author's own, in order."""
         lines = list(self._limits)
         for part in self.parts:
-            for line, is_new in part.dates:
+            for _, line, is_new in part.dates:
                 when = f"{line.when}\n{phrase('briefing-new')}" if is_new else line.when
                 lines.append(replace(line, when=when, place=part.name))
         for item in self.briefing.dates:
@@ -200,7 +199,7 @@ class BriefingDraft:
         soon = [line for line in calendar if line.date and line.date <= self.day + SOON]
         yield Chronology("calendar", phrase("briefing-soon", days=SOON.days), tuple(soon))
         later = calendar[len(soon) :]
-        later = [line for line in later if line.date and line.date <= self.day + 2 * SOON]
+        later = [line for line in later if line.date and line.date <= self.day + PRINTED]
         yield Chronology("calendar", phrase("briefing-later"), tuple(later))
 
     def _doubts(self) -> Chronology:
@@ -223,7 +222,9 @@ def _with_sign(part: object) -> object:
 
 def _has_weak_news(part: CountryPart) -> bool:
     """True if the first page tells something of which no source is reliable."""
-    for sentence in (*part.points, *(part.news.sentences[:1] if part.news else ())):
+    if part.point is None:
+        return False
+    for sentence in part.point.sentences:
         for item in sentence.evidence:
             is_recent = item.date is not None and item.date > part.since
             is_weak = item.sources and all(source.is_unreliable for source in item.sources)

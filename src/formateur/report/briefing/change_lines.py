@@ -9,7 +9,7 @@ from typing import NamedTuple
 from formateur.record.events import CompleteRecord, Scheduled
 from formateur.report.briefing.since_last_issue import Correction, RecordedEvent
 from formateur.report.document.messages import format_short_day, join, phrase, say_note
-from formateur.report.document.sections import DatedLine, Sentence, told_in
+from formateur.report.document.sections import DatedLine, Sentence
 from formateur.report.events.items import Weight
 from formateur.report.timeline.chronology import with_unique_ids
 from formateur.report.timeline.event_lines import EventLine
@@ -68,14 +68,6 @@ def main_change(lines: Sequence[ChangeLine]) -> ChangeLine | None:
     return max(reversed(lines), key=lambda line: min(line.weight, Weight.ELECTION), default=None)
 
 
-def as_headline(line: ChangeLine) -> Sentence:
-    """Return a ``line``'s news with its day and country, as the brief of that evening opens."""
-    event, told = line.event, line.sentences[0]
-    headline = Evening(event.period, event.day, (event.entry,)).outlook.lead[0]
-    is_same_news = headline.tells[:1] and headline.tells[0].identity in told_in(told)
-    return with_unique_ids(headline, event.period) if is_same_news else told
-
-
 def correction_line(correction: Correction, today: date) -> DatedLine:
     """Quote what an earlier issue had, and say what is on record now."""
     before, now = correction
@@ -127,7 +119,7 @@ def _is_diary_entry(event: RecordedEvent) -> bool:
     It is news if it calls a general election, or moves a date that was on record.
     """
     entry, what = event.entry, event.entry.what
-    if not (entry.is_own and isinstance(what, Scheduled)) or what.polling_day:
+    if not (entry.is_own and isinstance(what, Scheduled) and what.is_diary_date):
         return False
     for other in event.period.polity.log:
         if isinstance(other.what, Scheduled) and other.key != entry.key and other.day <= entry.day:

@@ -5,7 +5,7 @@ when that country's record changes.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import NamedTuple, cast
 
@@ -13,17 +13,18 @@ from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.report.briefing.change_lines import (
     ChangeLine,
-    as_headline,
     change_lines,
     correction_line,
     main_change,
     restate,
     weightiest,
 )
+from formateur.report.briefing.key_points import news_point, quiet_point
 from formateur.report.briefing.since_last_issue import RecordChanges, find_changes
 from formateur.report.briefing.standing_cells import Standing, find_standing
 from formateur.report.document.messages import (
     as_heading,
+    format_day,
     format_due,
     format_short_day,
     phrase,
@@ -36,6 +37,7 @@ from formateur.report.document.sections import (
     Lead,
     PartySeats,
     Passage,
+    SeatCount,
     Section,
     Sentence,
     Tag,
@@ -44,25 +46,25 @@ from formateur.report.document.sections import (
     revise,
     told_in,
 )
-from formateur.report.events.items import Weight
 from formateur.report.lead.outlook import Outlook
 from formateur.report.listings.stale import passed_dates
 from formateur.report.parts.legal_limits import describe_limits, limit_lines
 from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
 from formateur.report.timeline.chronology import with_unique_ids
 from formateur.report.wording.assemble import is_empty, mark_if_own
-from formateur.report.wording.drafts import compose_line, draft, following
-from formateur.report.wording.naming import Names
+from formateur.report.wording.drafts import compose_line
 from formateur.report.wording.what_to_check import list_doubts, without_spare_marks
 from formateur.storage.briefings import KnownRecord
 from formateur.storage.inbox import complete_until, read_inbox
 
-CALENDAR = timedelta(days=365)  # how far ahead dates are kept
+# How far ahead a country's next date may be, and how far the calendar goes.
+CALENDAR, PRINTED = timedelta(days=365), timedelta(days=180)
 
 
 class DiaryLine(NamedTuple):
     """A date to come; one that ``is_new`` was entered since the last issue."""
 
+    day: date
     line: DatedLine
     is_new: bool = False
 
@@ -75,15 +77,15 @@ class CountryPart:
     ----------
     known_to
         The day up to which somebody has checked its record. An event alone does not move that.
-    as_of
-        The day of which its lead speaks: the last with an event or a check.
-    points
-        Its sentences on the first page; empty unless it is in focus.
+    point
+        Its sentences on the first page; None unless it is in focus.
     lead, body
         The state of play, and the sections after it: the bar, the changes and the legal limits.
         Out of focus it has one sentence and no sections.
     news, weight, more_news
         The weightiest change, its weight (-1 without any), and the number of the others.
+    correction
+        The last correction, for the first page.
     unanswered
         The first date that has passed without an outcome; its ``when`` also says what was due.
     dates, limits
@@ -99,15 +101,14 @@ class CountryPart:
     name_in_sentence: str
     since: date
     known_to: date
-    as_of: date
     standing: Standing
-    points: tuple[Sentence, ...]
+    point: DatedLine | None
     lead: Lead
     body: tuple[Section, ...]
     news: DatedLine | None
     weight: int
     more_news: int
-    has_corrections: bool
+    correction: Sentence | None
     unanswered: DatedLine | None
     dates: tuple[DiaryLine, ...]
     limits: tuple[DatedLine, ...]
@@ -118,7 +119,7 @@ class CountryPart:
     @property
     def is_in_focus(self) -> bool:
         """True if it has a section of its own."""
-        return bool(self.points)
+        return self.point is not None
 
     @property
     def is_unchecked(self) -> bool:
@@ -137,54 +138,81 @@ def country_part(polity: Polity, since: date, day: date, known: KnownRecord | No
     ('Friedrich Merz', '6 May')
     """
     situation, changes = polity.on(day), find_changes(polity, since, day, known)
-    lines = change_lines(changes.new, since)
+    lines, known_to = change_lines(changes.new, since), min(complete_until(polity), day)
+    corrections = [correction_line(item, day) for item in changes.corrections]
     listed = frozenset(line.event.entry.key for line in lines if line.is_essential)
     outlook = Outlook(situation, tells_news=False, listed=listed)
     upcoming = upcoming_dates(situation)
     ahead = [due for due in upcoming if day <= due.day <= day + CALENDAR]
     near = next((due for due in ahead if due.day <= day + (day - since)), None)
     unanswered = _first_unanswered(situation, upcoming, day)
-    is_in_focus = any((lines, changes.corrections, unanswered, near, situation.awaits_government))
+    is_in_focus = any((lines, corrections, unanswered, near, situation.awaits_government))
 
-    headline, *others = outlook.lead
-    if is_in_focus and unanswered and all(item.tag is not Tag.UNREPORTED for item in others):
+    lead, bars = _opening(outlook, unanswered, is_in_focus=is_in_focus)
+    limits = _as_own(describe_limits(situation, day), situation)
+    body = [
+        *bars,
+        *_changes(lines, lead, day),
+        Chronology("corrections", phrase("briefing-corrections"), tuple(corrections)),
+        Passage("limits", phrase("briefing-limits"), limits),
+    ]
+    main, point = main_change(lines), None
+    if main:
+        point = news_point(main, lead, situation, day)
+    elif is_in_focus:
+        aside = near and _as_own(compose_line(situation, near.draft), situation)
+        is_old = situation.day < day and (known_to <= since or unanswered)
+        as_of = format_day(situation.day, day) if is_old else None
+        point = quiet_point(lead, situation, _in_brief(corrections) or aside, as_of)
+    dates = _diary(ahead, changes if known else None, day)
+    shown = [item.line for item in dates if item is dates[0] or item.day <= day + PRINTED]
+    printed = [lead, *body, *shown]
+    return CountryPart(
+        id=polity.id,
+        name=as_heading(polity.name),
+        name_in_sentence=polity.name,
+        since=since,
+        known_to=known_to,
+        standing=find_standing(outlook),
+        point=point,
+        lead=lead,
+        body=tuple(section for section in body if not is_empty(section)),
+        news=main and main.to_line(day),
+        weight=main.weight if main else -1,
+        more_news=max(len(lines) - 1, 0),
+        correction=_in_brief(corrections),
+        unanswered=unanswered,
+        dates=dates,
+        limits=_as_own(tuple(limit_lines(situation, day)), situation),
+        doubts=list_doubts(printed, situation),
+        record=_known_record(changes, lines, printed),
+        has_disputed_events=any(event.status.needs_review for event in polity.merged),
+    )
+
+
+def _opening(
+    outlook: Outlook, unanswered: DatedLine | None, *, is_in_focus: bool
+) -> tuple[Lead, list[Section]]:
+    """Return the lead and the bar; out of focus, only the lead's first sentence."""
+    situation, (headline, *others) = outlook.situation, outlook.lead
+    if unanswered and all(item.tag is not Tag.UNREPORTED for item in others):
         others += unanswered.sentences
-    if any(entry.event.kind != "complete" and not entry.is_note for entry in polity.added):
+    added = situation.polity.added
+    if any(entry.event.kind != "complete" and not entry.is_note for entry in added):
         headline = mark_if_own(headline, situation)  # a check alone adds no fact
     opening: list[Section] = [Lead((headline,))]
     if is_in_focus:
-        opening = [Lead((headline, *others)), *outlook.standing_counts[:1]]
-    first, *bars = _as_own(without_spare_marks(opening), situation)
-    lead = cast("Lead", first)
-    body = [*bars, *_changes(lines, changes, lead, day)]
-    limits = _as_own(describe_limits(situation, day), situation)
-    body.append(Passage("limits", phrase("briefing-limits"), limits))
-    dates = _diary(ahead, changes if known else None, day)
-    main = main_change(lines)
-    points = _points(lead, situation, main, near) if is_in_focus else ()
-    printed = [lead, *body, *(item.line for item in dates)]
-    return CountryPart(
-        polity.id,
-        as_heading(polity.name),
-        polity.name,
-        since,
-        min(complete_until(polity), day),
-        situation.day,
-        find_standing(outlook),
-        points,
-        lead,
-        tuple(section for section in body if not is_empty(section)),
-        main and main.to_line(day),
-        main.weight if main else -1,
-        max(len(lines) - 1, 0),
-        bool(changes.corrections),
-        unanswered,
-        dates,
-        _as_own(tuple(limit_lines(situation, day)), situation),
-        list_doubts(printed, situation),
-        _known_record(changes, lines, printed),
-        any(event.status.needs_review for event in polity.merged),
-    )
+        opening = [Lead((headline, *others)), *_bar_of(outlook)]
+    lead, *bars = _as_own(without_spare_marks(opening), situation)
+    return cast("Lead", lead), bars
+
+
+def _in_brief(corrections: Sequence[DatedLine]) -> Sentence | None:
+    """Return the last of some ``corrections`` as one sentence that says what it is."""
+    if not corrections:
+        return None
+    first = corrections[-1].sentences[0]
+    return replace(first, text=phrase("briefing-correction", text=first.text))
 
 
 def _as_own[Parts](parts: Parts, situation: Situation) -> Parts:
@@ -229,31 +257,16 @@ def _first_unanswered(
     return None
 
 
-def _points(
-    lead: Lead, situation: Situation, main: ChangeLine | None, near: UpcomingDate | None
-) -> tuple[Sentence, ...]:
-    """Return the state of play and what is unanswered, or only the date that puts it in focus.
-
-    If a government has come or gone by the ``main`` news, that comes first.
-    """
-    headline = lead.sentences[0]
-    unreported = tuple(item for item in lead.sentences[1:] if item.tag is Tag.UNREPORTED)[:1]
-    if main and main.weight >= Weight.FALL and not is_told(main.sentences[0], told_in(headline)):
-        news, head = as_headline(main), Names(situation).head
-        if head and head in news.text:
-            headline = following(headline, [draft("", who=head)])
-        return (news, headline, *unreported)
-    if main or situation.awaits_government or situation.state.dissolution:
-        return (headline, *unreported)
-    if near and not unreported:
-        return (_as_own(compose_line(situation, near.draft), situation),)
-    return unreported or (headline,)
+def _bar_of(outlook: Outlook) -> list[SeatCount]:
+    """Return the first count; without a line for votes against, if it does not say against what."""
+    bars = list(outlook.standing_counts[:1])
+    if bars and bars[0].is_plain and bars[0].threshold and bars[0].threshold.counts == "against":
+        return [replace(bars[0], threshold=None)]
+    return bars
 
 
-def _changes(
-    lines: Sequence[ChangeLine], changes: RecordChanges, lead: Lead, today: date
-) -> Iterator[Section]:
-    """Yield the weightiest news, but no lesser item that the ``lead`` tells; then corrections."""
+def _changes(lines: Sequence[ChangeLine], lead: Lead, today: date) -> Iterator[Section]:
+    """Yield the weightiest news, but no lesser item that the ``lead`` tells."""
     told, untold = told_in(lead), []
     for line in lines:
         if line.is_essential or line.is_late or not is_told(line.sentences[0], told):
@@ -262,8 +275,6 @@ def _changes(
     yield Chronology("changes", phrase("briefing-changes"), tuple(shown))
     if len(shown) < len(untold):
         yield Passage("more", "", (say_note("briefing-more", number=len(untold) - len(shown)),))
-    corrected = [correction_line(item, today) for item in changes.corrections]
-    yield Chronology("corrections", phrase("briefing-corrections"), tuple(corrected))
 
 
 def _diary(
@@ -274,7 +285,7 @@ def _diary(
     lines = []
     for due in ahead:
         is_new = any(entry.key in new for entry in due.draft.entries)
-        lines.append(DiaryLine(_due_line(due, today), is_new))
+        lines.append(DiaryLine(due.day, _due_line(due, today), is_new))
     return tuple(lines)
 
 

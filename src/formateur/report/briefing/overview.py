@@ -84,7 +84,7 @@ def describe_change(part: CountryPart, today: date) -> str:
         asides.append(part.news.when.replace("\n", ", "))
     if part.more_news:
         asides.append(phrase("briefing-more-changes", number=part.more_news))
-    if part.has_corrections and kind != "correction":
+    if part.correction and kind != "correction":
         asides.append(phrase("briefing-also-correction"))
     if part.unanswered:
         is_alone = kind == "unanswered"
@@ -92,8 +92,11 @@ def describe_change(part: CountryPart, today: date) -> str:
     if kind == "quiet_so_far":
         asides.append(phrase("briefing-not-since"))
     known = format_short_day(part.known_to, today)
-    text = _short(part.news.sentences[0]) if part.news else None
-    main = text or phrase("briefing-change", kind=kind, date=known)
+    main = phrase("briefing-change", kind=kind, date=known)
+    if part.news:
+        main = _short(part.news.sentences[0])
+    elif part.correction and kind == "correction":
+        main = _short(part.correction)
     if kind == "unchecked":
         return f"\n{main}"
     return f"{main}\n{'; '.join(asides)}" if asides else main
@@ -104,7 +107,7 @@ def _kind_of_change(part: CountryPart, today: date) -> str:
         return "news"
     if part.unanswered:
         return "unanswered"
-    if part.has_corrections:
+    if part.correction:
         return "correction"
     if part.is_unchecked:
         return "unchecked"

@@ -83,7 +83,7 @@ class EvidenceItem:
     needed_sources: int = field(default=1, compare=False)
     role: Role = field(default=Role.USED, compare=False)
     is_from_library: bool = field(default=False, compare=False)  # False for what a user entered
-    # By what a doubt names it, besides its kind and date: the authors of a pledge, or an article.
+    # By what a doubt names it besides its kind: a pledge's authors, what is due, or an article.
     subject: str | None = field(default=None, compare=False)
 
     @property

@@ -8,7 +8,7 @@ from datetime import date
 from typing import NamedTuple
 
 from formateur.editing.open_matters import open_questions
-from formateur.editing.outcomes import NOTHING_ELSE, Outcome, possible_outcomes
+from formateur.editing.outcomes import NOTHING_ELSE, PossibleOutcome, possible_outcomes
 from formateur.formatting import capitalize
 from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import user_inbox_file
@@ -34,7 +34,7 @@ class InboxItem(NamedTuple):
     day: date
     report: Quotation | None = None
     passed: PassedDate | None = None
-    answers: Sequence[Outcome] = ()
+    answers: Sequence[PossibleOutcome] = ()
     dismissed: Authorship | None = None
 
     @property
@@ -196,7 +196,7 @@ def _question(item: InboxItem) -> str:
     return capitalize(item.passed.question) if item.passed else ""
 
 
-def _answer(item: InboxItem, outcome: Outcome) -> dict[str, str | None]:
+def _answer(item: InboxItem, outcome: PossibleOutcome) -> dict[str, str | None]:
     """Return the label of an ``outcome``, and the command for it; None if it needs a form."""
     if not outcome.sentence:
         return {"label": outcome.label, "command": None}

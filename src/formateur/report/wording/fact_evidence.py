@@ -16,7 +16,7 @@ from formateur.record.derived.provenance import (
     upper_house_count,
 )
 from formateur.record.descriptions import describe_end, describe_event
-from formateur.record.events import Commit
+from formateur.record.events import Commit, Scheduled
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Aspect, Entry, Event, Subject
 from formateur.record.situation import Situation
@@ -131,6 +131,9 @@ def _event_item(situation: Situation, entry: Entry, aspect: Aspect) -> EvidenceI
     # The library often has the end of a pledge from hindsight, and its day must not show it.
     if terms and terms.until and terms.until > situation.day and not entry.is_own:
         text = text.replace(describe_end(terms), "")
+    subject: str | None = Names(situation).parties(terms.by) if terms and is_doubted else None
+    if isinstance(event.what, Scheduled):
+        subject = event.what.label
     return EvidenceItem(
         kind=event.kind,
         text=text,
@@ -142,7 +145,7 @@ def _event_item(situation: Situation, entry: Entry, aspect: Aspect) -> EvidenceI
         is_unchecked=is_doubted and not is_scenario,
         unchecked_fields=event.unchecked if isinstance(event.unchecked, tuple) else (),
         needed_sources=needed,
-        subject=Names(situation).parties(terms.by) if terms and is_doubted else None,
+        subject=subject,
         is_assumed=entry.is_own,
         is_from_library=situation.polity.is_in_library and not entry.is_own,
         added_by=event.author if entry.is_own and is_shared() else None,

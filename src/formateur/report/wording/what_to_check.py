@@ -165,6 +165,8 @@ def _name_subjects(items: Iterable[EvidenceItem], names: Names) -> list[str]:
         noun, detail = item.kind if item.kind in NOUNS else "report", item.subject
         if item.kind == RULE and item.date:
             noun, detail = "ruling", names.day(item.date)
+        elif item.kind == "scheduled":  # by what is due, and not by the day of its entry
+            detail = item.subject
         elif item.subject and item.kind != RULE:
             noun = "position"
         elif item.date:

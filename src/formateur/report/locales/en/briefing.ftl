@@ -1,6 +1,8 @@
 ### A briefing on several countries. Its reader is not its author, so nothing here says "you".
 
 briefing-period = { $first } to { $last }
+briefing-on = { $place }, { $date }
+briefing-correction = Correction. { $text }
 briefing-as-of = { $place }, as of { $date }
 briefing-quiet = { $is_checked ->
     [yes] No change is on record for this period.
@@ -11,7 +13,7 @@ briefing-unchecked = { $places ->
         [yes] None of the { SPELL($total) } countries was checked for this period,
        *[no] { SPELL($number) } of the { SPELL($total) } countries were not checked for this period,
     }
-   *[other] The record of { $places } was not checked for this period,
+   *[other] { $places } { AGREE($number, one: "was", other: "were") } not checked for this period,
 } so silence there is no sign of calm.
 briefing-unreliable = Some of the news from { $places } rests on no reliable source.
 briefing-legend-seats = Seats are the cabinet's, with any support from outside it below; or a candidate's.
@@ -57,7 +59,6 @@ briefing-seats-all-outside = all outside support
 briefing-seats-outgoing = outgoing chamber
 briefing-change = { $kind ->
     [unanswered] Outcome not on record
-    [correction] A correction to an earlier issue
     [unchecked] Not checked
     [quiet_so_far] No change to { $date }
    *[quiet] No change on record

@@ -166,7 +166,7 @@ evidence-subject = { $noun ->
        *[other] the rules in { $details }
     }
     [cabinet] who has been behind the government since { $details }
-    [scheduled] the dates to come
+    [scheduled] the { AGREE($number, one: "date", other: "dates") } of { $details }
     [profile] who is who
     [custom] the customs
     [header] the facts with which the record opens

@@ -9,7 +9,7 @@ next-event = { $title ->
         [upper_house_election] the next election of the upper house
         [referendum] a referendum
         [first_sitting] the first sitting of the new parliament
-        [budget] the budget
+        [budget] the vote on the budget
         [confidence_vote] a confidence vote
        *[handover] the handover of power
     }

@@ -14,7 +14,7 @@ from formateur.editing.corrections import Original, PossibleCorrectionError
 from formateur.editing.doubts import Doubt
 from formateur.editing.elections import SeatTotalError
 from formateur.editing.open_matters import OpenMattersError
-from formateur.editing.outcomes import Outcome
+from formateur.editing.outcomes import PossibleOutcome
 from formateur.editing.reference_names import pledge_labels
 from formateur.editing.typed_events import RecordEvent, TypedEvent, with_rest
 from formateur.editing.undo import UserEvent
@@ -248,7 +248,7 @@ class Tools:
         return {item.suggestions_id: item.choices for item in controls if item.widget == "name"}
 
     @property
-    def answer(self) -> Outcome | None:
+    def answer(self) -> PossibleOutcome | None:
         """The answer on the inbox's item that the editor has chosen, if they have."""
         answers = self.item.answers if self.item else ()
         return next((answer for answer in answers if answer.label == self.query.answer), None)

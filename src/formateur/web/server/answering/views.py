@@ -12,7 +12,7 @@ from formateur.editing.change_log import StaleEditError
 from formateur.editing.corrections import PossibleCorrectionError, latest_originals
 from formateur.editing.elections import SeatTotalError
 from formateur.editing.open_matters import OpenMattersError
-from formateur.editing.outcomes import Outcome
+from formateur.editing.outcomes import PossibleOutcome
 from formateur.editing.undo import requested_change, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
@@ -250,7 +250,7 @@ class PlaceView:
             return bool(self.query.day or self.query.source)
         return bool(self.query.source) and bool(self.filled or self.query.shown)
 
-    def _open_answer(self, answer: Outcome, situation: Situation, tools: Tools) -> None:
+    def _open_answer(self, answer: PossibleOutcome, situation: Situation, tools: Tools) -> None:
         """Fill in the form for an ``answer``; preview it if nothing is left to type."""
         sent = {"form": answer.form, "day": answer.day, "outcome_of": answer.outcome_of}
         tools.query = tools.query.model_copy(update=sent)

@@ -14,7 +14,7 @@ from formateur.constitution.step_text import step_label
 from formateur.editing import typed_events as typed
 from formateur.editing.elections import UNKNOWN, elected_chamber, has_upper_house, upper_house_size
 from formateur.editing.field_types import unpack_event
-from formateur.editing.outcomes import Outcome
+from formateur.editing.outcomes import PossibleOutcome
 from formateur.editing.reference_names import ReferenceNames, pledge_labels
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
@@ -72,7 +72,7 @@ FORMS = {
         {
             "on": "On what",
             "candidate": "Candidate, if any",
-            "outcome": "Outcome",
+            "outcome": "PossibleOutcome",
             "in_favour": "Votes for",
             "against": "Votes against",
             "abstaining": "Abstentions",
@@ -510,14 +510,14 @@ def overdue_form(situation: Situation) -> AnyForm:
     return EventForm("election" if situation.state.dissolution else "government", situation)
 
 
-def form_for_outcome(outcome: Outcome, situation: Situation) -> AnyForm:
+def form_for_outcome(outcome: PossibleOutcome, situation: Situation) -> AnyForm:
     """Return the form for an ``outcome``, filled in as far as is known."""
     values = {name: [value] for name, value in outcome.values.items() if value}
     form_type = FullForm if outcome.form.startswith(FULL) else EventForm
     return form_type(outcome.form, situation, values, outcome.day)
 
 
-def form_for_date(answers: Sequence[Outcome], situation: Situation) -> AnyForm:
+def form_for_date(answers: Sequence[PossibleOutcome], situation: Situation) -> AnyForm:
     """Return the form of the usual one of some ``answers``, without what tells it from the next."""
     usual = answers[0]
     values = {name: [value] for name, value in usual.values.items()}
