@@ -39,6 +39,7 @@ DayOrUnknown = Annotated[
     Union[Annotated[Literal["unknown"], Tag("word")], Annotated[Day, Tag("day")]],  # noqa: UP007
     Discriminator(lambda value: "word" if value == "unknown" else "day"),
 ]
+# Users' files name a date by these in ``outcome_of``, so a change of one needs a migration.
 SCHEDULED_LABELS = {
     "election": "the next election",
     "presidential election": "the presidential election",

@@ -160,7 +160,7 @@ def country_part(polity: Polity, since: date, day: date, known: KnownRecord | No
     if main:
         point = news_point(main, lead, situation, day)
     elif is_in_focus:
-        aside = near and _as_own(compose_line(situation, near.draft), situation)
+        aside = _as_own(compose_line(situation, near.draft), situation) if near else None
         is_old = situation.day < day and (known_to <= since or unanswered)
         as_of = format_day(situation.day, day) if is_old else None
         point = quiet_point(lead, situation, _in_brief(corrections) or aside, as_of)

@@ -25,7 +25,8 @@ def news_point(main: ChangeLine, lead: Lead, situation: Situation, today: date) 
         named = [draft("", who=name) for name in people if name in news.text]
         sentences.append(following(headline, named))
     place = as_heading(situation.polity.name)
-    label = phrase("briefing-on", place=place, date=format_day(main.event.day, today))
+    day = format_day(main.event.day, today)
+    label = phrase("briefing-on", place=place, date=day, is_late=main.is_late)
     return DatedLine(main.event.day, "", (*sentences, *_unreported(lead)), label)
 
 

@@ -1,7 +1,10 @@
 ### A briefing on several countries. Its reader is not its author, so nothing here says "you".
 
 briefing-period = { $first } to { $last }
-briefing-on = { $place }, { $date }
+briefing-on = { $place }, { $date }{ $is_late ->
+    [yes] {" "}({ briefing-late })
+   *[no] {""}
+}
 briefing-correction = Correction. { $text }
 briefing-as-of = { $place }, as of { $date }
 briefing-quiet = { $is_checked ->

@@ -72,7 +72,7 @@ FORMS = {
         {
             "on": "On what",
             "candidate": "Candidate, if any",
-            "outcome": "PossibleOutcome",
+            "outcome": "Outcome",
             "in_favour": "Votes for",
             "against": "Votes against",
             "abstaining": "Abstentions",
