@@ -112,14 +112,28 @@ def test_page_one_opens_with_each_countrys_news_and_says_what_was_corrected():
     save_weekly()
     add("Slovakia", "2025-12-03", "Hlas leaves the cabinet")
     (point,) = send(MONDAYS[0]).find(Chronology)[0].lines
-    assert (point.place, [item.key[:4] for item in point.sentences]) == (
+    news, standing = map(str, point.sentences)
+    assert (point.place, "Hlas left" in news, "minority" in standing) == (
         "Slovakia, 3 December",
-        ["news", "gove"],
+        True,
+        True,
     )
     succeed("check Slovakia --drop 1")
     report = fm.briefing("weekly", date=MONDAYS[1])
     assert cells(report, "changed")["Slovakia"].startswith("Correction. Withdrawn: “Hlas")
     assert "Withdrawn: “Hlas" in lines(report, "points")[0]
+
+
+def test_a_correction_shows_the_figures_that_differ():
+    save_weekly()
+    result = "Election: Smer 50, Progressive Slovakia {}, Hlas {}, KDH 30"
+    add("Slovakia", "2025-12-03", result.format(40, 30))
+    send(MONDAYS[0])
+    succeed(f"add Slovakia '{result.format(41, 29)}' --replaces 2025-12-03 --source {SOURCE} --yes")
+    report = fm.briefing("weekly", date=MONDAYS[1])
+    (correction,) = lines(report, "corrections")
+    now, _, before = correction.partition("This replaces")
+    assert ("41" in now, "40" in before, lines(report, "changes")) == (True, True, [])
 
 
 def test_a_check_alone_marks_nothing_as_the_authors():

@@ -200,15 +200,15 @@ def mark_as_sent(name: str, issue: Issue, document: Callable[[], bytes], author:
     """
     path = briefing_file(name)
 
-    def store() -> str:
-        text, sent = path.read_bytes().decode(), issue_files(name)
+    def store() -> None:
+        sent = issue_files(name)
         last = read_issue(sent[-1]) if sent else None
         if last and last.day > issue.day:
             raise FormateurError(
                 f"the issue of {format_date(last.day)} was sent, so an earlier one cannot follow it"
             )
         if last and last.model_copy(update={"sent": None}) == issue:
-            return text
+            return
         file, edition = path.with_suffix("") / f"{issue.day}.json", 1
         while file.exists():
             edition += 1
@@ -218,9 +218,8 @@ def mark_as_sent(name: str, issue: Issue, document: Callable[[], bytes], author:
         save_with_folders(file.with_suffix(".docx"), document())
         append_change(path, BriefingChange(entered=entered, what=what))
         save(file, issue.model_copy(update={"sent": entered}).model_dump_json(indent=1) + "\n")
-        return text
 
-    save(path, store)  # for its lock
+    _while_locked(path, store)
     return issue_files(name)[-1]
 
 
@@ -234,7 +233,7 @@ def take_back_issue(name: str, stem: str, author: Author) -> None:
     """
     path = briefing_file(name)
 
-    def take_back() -> str:
+    def take_back() -> None:
         sent = issue_files(name)
         if not sent or sent[-1].stem != stem:
             raise StaleEditError("only the last issue can be taken back, and that is another now")
@@ -243,9 +242,18 @@ def take_back_issue(name: str, stem: str, author: Author) -> None:
         append_change(path, BriefingChange(entered=author.now(), what=what, before=before))
         sent[-1].unlink()
         sent[-1].with_suffix(".docx").unlink(missing_ok=True)
+
+    _while_locked(path, take_back)
+
+
+def _while_locked(path: Path, change: Callable[[], None]) -> None:
+    """Make a ``change`` to a briefing's issues under the lock of its file, which stays as it is."""
+
+    def same_text() -> str:
+        change()
         return path.read_bytes().decode()
 
-    save(path, take_back)  # for its lock
+    save(path, same_text)
 
 
 def briefing_history(name: str) -> list[BriefingChange]:

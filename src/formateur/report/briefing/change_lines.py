@@ -8,7 +8,13 @@ from typing import NamedTuple
 
 from formateur.record.events import CompleteRecord, Scheduled
 from formateur.report.briefing.since_last_issue import Correction, RecordedEvent
-from formateur.report.document.messages import format_short_day, join, phrase, say_note
+from formateur.report.document.messages import (
+    format_short_day,
+    join,
+    phrase,
+    say_note,
+    without_mark,
+)
 from formateur.report.document.sections import DatedLine, Sentence
 from formateur.report.events.items import Weight
 from formateur.report.timeline.chronology import with_unique_ids
@@ -77,7 +83,9 @@ def correction_line(correction: Correction, today: date) -> DatedLine:
         return DatedLine(before.day, format_short_day(before.day, today), (withdrawn,))
     sentence = restate(now)
     old_day = format_short_day(before.day, today) if before.day != now.day else None
-    is_same = old_day is not None and before.text == now.text
+    is_same = before.text == now.text
+    if not is_same and quoted == without_mark(sentence).text.removesuffix("."):
+        sentence, quoted = _in_full(now), before.text.removesuffix(".")  # they differ only so
     note = say_note("briefing-corrected", text=quoted, date=old_day, is_same=is_same)
     return DatedLine(now.day, format_short_day(now.day, today), (sentence, note))
 
@@ -86,6 +94,10 @@ def restate(event: RecordedEvent) -> Sentence:
     """Return an ``event`` as one sentence, whether or not it is news."""
     for line in _event_lines([event]):
         return with_unique_ids(line.sentences[0], event.period)
+    return _in_full(event)
+
+
+def _in_full(event: RecordedEvent) -> Sentence:
     message = draft("news-recorded", event.entry, text=event.text.removesuffix("."), date=None)
     return with_unique_ids(_compose(message, event), event.period)
 
