@@ -151,6 +151,9 @@ def test_not_checked_is_never_no_change():
         "Germany": "\nNot checked",
     }
     assert "Germany was not checked" in report.render(width=500)
+    assert cells(fm.briefing("Slovakia", date="2025-12-07"), "changed") == {
+        "Slovakia": "\nNot checked"
+    }
 
 
 def test_outside_support_is_not_counted_as_the_cabinets():

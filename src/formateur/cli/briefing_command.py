@@ -36,7 +36,7 @@ def briefing(
         list[str] | None,
         typer.Argument(
             metavar="[COUNTRY… | NAME]",
-            help="Countries, a group (G7, EU, world), or a saved briefing. None lists those.",
+            help="Countries, a group (G7, EU27, world), or a saved briefing. None lists those.",
             autocompletion=complete_place,
         ),
     ] = None,

@@ -33,6 +33,7 @@ lazy from formateur.report.world.query import region_names, regions_of
 
 Progress = Callable[[str, float], None]
 WORLD = "world"
+EU_MEMBERS = ("eu27", "eu 27", "eu members")  # the EU itself has a record of its own
 MAX_DAYS = 366  # of a period that is asked for
 MAX_WORDS = 6  # in a country's name
 
@@ -89,7 +90,7 @@ def briefing(
     Parameters
     ----------
     *places
-        Countries, groups such as ``G7`` and ``EU``, or ``world``. Or the name of one saved
+        Countries, groups such as ``G7`` and ``EU27``, or ``world``. Or the name of one saved
         briefing, whose news is what its last issue did not know.
     since
         Give the news after that day; by default that of a week. Of a saved briefing it applies
@@ -176,8 +177,8 @@ def find_countries(places: Sequence[str]) -> tuple[str, ...]:
     --------
     >>> find_countries(["Northern", "Ireland", "and", "Iraq,", "iraq"])
     ('northern-ireland', 'iraq')
-    >>> len(find_countries(["G7"]))
-    7
+    >>> len(find_countries(["G7"])), len(find_countries(["EU27"])), find_countries(["EU"])
+    (7, 27, ('european-union',))
     """
     names = [name.strip() for name in re.split("[,;]", ",".join(places)) if name.strip()]
     if not names:
@@ -213,7 +214,7 @@ def _members_of(name: str) -> list[str]:
         return []
     if wanted == WORLD:
         return list(library_polities())
-    if wanted in ("eu", "european union"):
+    if wanted in EU_MEMBERS:
         codes = [code for code, (_, last) in eu_memberships().items() if last == dt.date.max]
         return [key for key in library_polities() if country_of(key) in codes]
     for region in region_names():

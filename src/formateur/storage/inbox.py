@@ -89,10 +89,10 @@ def polities_with_inbox() -> list[str]:
     return [name for name in library_polities() if user_inbox_file(name).is_file()]
 
 
-def complete_until(polity: Polity) -> dt.date:
-    """Return the day up to which sources were read, by the library or by a user who says so."""
+def complete_until(polity: Polity, day: dt.date = dt.date.max) -> dt.date:
+    """Return up to when sources were read, by the library or a user who said so by a ``day``."""
     vouched = [entry.day for entry in polity.added if isinstance(entry.what, CompleteRecord)]
-    return max([polity.file.as_of, *vouched])
+    return max([min(polity.file.as_of, day), *(item for item in vouched if item <= day)])
 
 
 def newer_reports(polity: Polity) -> list[NewsReport]:

@@ -138,7 +138,7 @@ def country_part(polity: Polity, since: date, day: date, known: KnownRecord | No
     ('Friedrich Merz', '6 May')
     """
     situation, changes = polity.on(day), find_changes(polity, since, day, known)
-    lines, known_to = change_lines(changes.new, since), min(complete_until(polity), day)
+    lines, known_to = change_lines(changes.new, since), complete_until(polity, day)
     corrections = [correction_line(item, day) for item in changes.corrections]
     listed = frozenset(line.event.entry.key for line in lines if line.is_essential)
     outlook = Outlook(situation, tells_news=False, listed=listed)

@@ -6,7 +6,7 @@ from datetime import date
 
 from formateur.report.briefing.country_part import CountryPart
 from formateur.report.briefing.standing_cells import Standing
-from formateur.report.document.layout import ASSUMED
+from formateur.report.document.layout import ASSUMED, NO_BREAK
 from formateur.report.document.messages import format_short_day, is_marked, phrase, without_mark
 from formateur.report.document.sections import DatedLine, Row, Sentence, Table
 from formateur.storage.briefings import Issue, SavedBriefing
@@ -74,7 +74,7 @@ def describe_rating(rating: str | None, before: str | None, scale: Sequence[str]
     if rating is None or before == rating or before not in scale:
         return rating or ""
     arrow = "▲" if scale.index(rating) > scale.index(before) else "▼"
-    return f"{rating}\u00a0{arrow}\n{phrase('briefing-was', rating=before)}"
+    return f"{rating}{NO_BREAK}{arrow}\n{phrase('briefing-was', rating=before)}"
 
 
 def describe_change(part: CountryPart, today: date) -> str:
@@ -143,7 +143,8 @@ def _dated(line: DatedLine) -> str:
 
 
 def _known(day: date, today: date) -> str:
-    return f"{format_short_day(day, today)}\n{phrase('briefing-age', days=(today - day).days)}"
+    age = phrase("briefing-age", days=(today - day).days).replace(" ", NO_BREAK)
+    return f"{format_short_day(day, today)}\n{age}"
 
 
 def _short(sentence: Sentence) -> str:
