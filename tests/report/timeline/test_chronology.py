@@ -259,7 +259,7 @@ def test_the_worlds_news_has_every_fall_and_counts_what_it_leaves_out(month: int
     assert ("France", "2025-09-08") in falls
     assert falls - {(line.place, str(line.date)) for line in lines} == set()
     omitted = sum(len(country.lines) for country in followed) - len(lines)
-    assert f" {omitted} lesser events" in report.lead[-1].text
+    assert f" {omitted} lesser events" in report.lead[-2].text  # before the hint
 
 
 @pytest.mark.costly

@@ -1,13 +1,15 @@
 """A country's sentences on a briefing's first page: its main news, and where that leaves it."""
 
+from dataclasses import replace
 from datetime import date
 
+from formateur.formatting import capitalize
 from formateur.record.situation import Situation
 from formateur.report.briefing.change_lines import ChangeLine
 from formateur.report.document.messages import as_heading, format_day, phrase
 from formateur.report.document.sections import DatedLine, Lead, Sentence, Tag, is_told, told_in
 from formateur.report.events.items import Weight
-from formateur.report.wording.drafts import draft, following
+from formateur.report.wording.drafts import with_surnames
 from formateur.report.wording.naming import Names
 
 MOVING_SEATS = ("cabinet", "seats", "split", "count")  # kinds of event
@@ -22,8 +24,8 @@ def news_point(main: ChangeLine, lead: Lead, situation: Situation, today: date) 
     is_turn = main.weight >= Weight.GOVERNMENT or entry.event.kind in MOVING_SEATS
     if is_turn or situation.awaits_government:
         people = map(Names(situation).person, situation.people)
-        named = [draft("", who=name) for name in people if name in news.text]
-        sentences.append(following(headline, named))
+        text = with_surnames(headline.text, {name for name in people if name in news.text})
+        sentences.append(replace(headline, text=capitalize(text)))
     place = as_heading(situation.polity.name)
     day = format_day(main.event.day, today)
     label = phrase("briefing-on", place=place, date=day, is_late=main.is_late)

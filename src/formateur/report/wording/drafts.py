@@ -92,7 +92,7 @@ class Mentions:
     def shorten(self, key: str, value: Argument) -> Argument:
         """Return an argument of the next sentence, with surnames for those already named."""
         if key in QUOTED and isinstance(value, str):
-            return _with_surnames(value, self._named)
+            return with_surnames(value, self._named)
         if not _is_person(value):
             return value
         if value in self._named and self.previous != {value}:
@@ -158,15 +158,15 @@ def following(sentence: Sentence, earlier: Iterable[Draft]) -> Sentence:
     named: set[Name] = set()
     for message in earlier:
         named.update(filter(_is_person, message.arguments.values()))
-    text = _with_surnames(sentence.text, named)
+    text = with_surnames(sentence.text, named)
     return sentence if text == sentence.text else replace(sentence, text=capitalize(text))
 
 
-def _with_surnames(text: str, mentioned: set[Name]) -> str:
+def with_surnames(text: str, mentioned: set[Name]) -> str:
     """Shorten the names of people already mentioned, unless somebody shares the surname.
 
     >>> saad = {Name("Saad Hariri", short="Hariri")}
-    >>> _with_surnames("Saad Hariri quit", saad), _with_surnames("Rafic Hariri, Saad Hariri", saad)
+    >>> with_surnames("Saad Hariri quit", saad), with_surnames("Rafic Hariri, Saad Hariri", saad)
     ('Hariri quit', 'Rafic Hariri, Saad Hariri')
     """
     for name in sorted(mentioned):
