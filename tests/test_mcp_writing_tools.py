@@ -112,7 +112,10 @@ def test_a_date_to_come_is_saved_and_makes_the_record_no_newer() -> None:
     ends = fm.load("Germany").ends
     assert not converse(script).is_error
     assert fm.load("Germany").ends == ends
-    assert "The budget is due in March 2026" in call("brief", place="Germany").content[0].text
+    assert (
+        "The vote on the budget is due in March 2026"
+        in call("brief", place="Germany").content[0].text
+    )
 
 
 def test_what_is_overdue_is_listed() -> None:
