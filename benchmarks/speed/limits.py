@@ -41,7 +41,7 @@ LIMITS = {
     "brief iran-abroad": 6,
     "brief united-states-abroad": 6,  # the profile that reads the most polities
     "list Iraq --table formations": 6,
-    f"briefing {TWELVE} --since 2026-11-15 --format docx": 12,
+    f"briefing {TWELVE} --since 2026-11-15 -o note.docx": 12,
 }
 ASKING, ASKING_LIMIT = ("brief", "why", "coalitions", "forecast", "timeline"), 6
 SAMPLE = ("iraq", "israel", "netherlands")  # with many parties or pledges
