@@ -162,7 +162,7 @@ class KnownEvent(BaseModel, frozen=True, defer_build=True):
     """
 
     reference: str
-    day: dt.date
+    day: Day
     facts: dict[str, Any]
     text: str
     told: str = ""
@@ -171,7 +171,7 @@ class KnownEvent(BaseModel, frozen=True, defer_build=True):
 class KnownRecord(BaseModel, frozen=True, defer_build=True):
     """All ``events`` of a country that an issue knew, from the ``first_day`` to its own."""
 
-    first_day: dt.date
+    first_day: Day
     events: tuple[KnownEvent, ...]
 
 
@@ -179,7 +179,7 @@ class Issue(BaseModel, frozen=True, defer_build=True):
     """What an issue knew and said. ``comments`` also has those that an earlier issue printed."""
 
     format: Literal[2] = 2
-    day: dt.date
+    day: Day
     ratings: dict[str, str]
     comments: dict[str, AuthorComment]
     countries: dict[str, KnownRecord]
