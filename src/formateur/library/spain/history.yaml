@@ -17,7 +17,7 @@ events:
     sources: [wikidata-leaders]
     unchecked: true
   - date: 1975-11-20
-    government: {head: carlos_arias_navarro}
+    government: {head: carlos_arias_navarro, title: Prime Minister}
     note: Prime minister since 31 December 1973; until Franco's death the record follows the head of state.
     observed: true
     sources: [wikidata-leaders, archigos]
@@ -28,7 +28,7 @@ events:
     resigns: {who: carlos_arias_navarro}
     unchecked: true
   - date: 1976-07-05
-    government: {head: suarez}
+    government: {head: suarez, title: Prime Minister}
     sources: [wikidata-leaders, archigos, reign]
   - date: 1977-06-15
     election: {members: 350, seats: {ucd: 166, psoe: 118, iu: 19, pp: 16, ciu: 11, pnv: 8, psp: 6, ucdcc: 2, erc: 1, ee: 1, par: 1, others: 1}}

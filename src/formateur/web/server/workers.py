@@ -262,8 +262,9 @@ def _busy() -> HTTPException:
 
 def _work[Result](task: Callable[[], Result], may_retire: bool) -> Result:
     gc.set_threshold(50_000)  # a page makes many objects, and few cycles
-    # But each edit leaves a polity behind, which is one, and holds all its answers.
     done = next(_tasks_done)
+    # An edit leaves the old polity, with all its answers, in a cycle of references. It has reached
+    # the oldest generation by then, so only a full collection frees it.
     gc.collect(1 if done % TASKS_PER_COLLECTION else 2)
     if done == 1:
         gc.freeze()  # the code and the templates stay, and need not be searched again
