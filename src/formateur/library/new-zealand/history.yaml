@@ -287,11 +287,17 @@ events:
     read_in: {cia-world-factbook-2020-11-27: [date, head], wikidata-leaders: [date, head, party]}
     unchecked: [cabinet, support]
   - date: 2020-10-17
-    election: {members: 120, seats: {lab: 65, nat: 33, act: 10, grn: 10, tpm: 2}}
-    sources: [parlgov]
-  - date: 2020-10-31
+    election: {members: 120, seats: {lab: 64, nat: 35, act: 10, grn: 10, tpm: 1}, provisional: true}
+    note: The count of election night, without the special votes.
+    sources: [rnz-2020-11-06]
+    known_why: the count was public that night; the report read is later
+  - date: 2020-11-06
+    count: {members: 120, seats: {lab: 65, nat: 33, act: 10, grn: 10, tpm: 2}, as_elected: true}
+    sources: [rnz-2020-11-06, parlgov]
+  - date: 2020-11-06
     government: {head: ardern, party: lab, cabinet: [lab], name: Ardern II, ids: {parlgov: 1638}}
-    sources: [parlgov]
+    sources: [stuff-2020-11-06, parlgov]
+    read_in: {stuff-2020-11-06: [date, head], parlgov: [head, party, cabinet, name, ids]}
   - date: 2022-09-08
     head_of_state: charles_iii
     sources: [cia-world-factbook-2026]
@@ -400,6 +406,8 @@ sources:
   wikipedia-fifth-labour: {title: "Fifth Labour Government of New Zealand", publisher: "Wikipedia", via: {kind: copy, name: "WikiMili", url: "https://wikimili.com/en/Fifth_Labour_Government_of_New_Zealand"}}
   nzherald-deal-2002: {description: "Clark signs a coalition with the Progressives, and a deal on support with United Future", publisher: "NZ Herald", url: "https://nzherald.co.nz/nz/clark-gives-little-away-to-seal-deal/ZLK5E5DA2LXLSL2GAPVVR3DSYI"}
   nzherald-deal-2005: {title: "Clark cobbles together her third Government", publisher: "NZ Herald", url: "http://www.nzherald.co.nz/nz/news/article.cfm?c_id=1&objectid=10350712"}
+  rnz-2020-11-06: {title: "Special votes: National loses two MPs, one each to Labour, Māori Party", publisher: "RNZ", date: 2020-11-06, url: "https://www.rnz.co.nz/news/political/430006/special-votes-national-loses-two-mps-one-each-to-labour-maori-party"}
+  stuff-2020-11-06: {description: "The final count, hours after Ardern was sworn in", publisher: "Stuff", date: 2020-11-06, url: "https://www.stuff.co.nz/national/politics/123322030/election-2020-labour-and-mori-party-claim-seats-national-loses-two-mps-in-final-vote-tally"}
   newshub-2023-11-03: {description: "The official results, beside those of election night", publisher: "Newshub", date: 2023-11-03, url: "https://newshub.co.nz/home/politics/2023/11/election-2023-bombshell-final-election-results-cause-big-upset-for-national-act-and-force-major-change-to-parliament-numbers.html"}
   ians-2023-11-03: {description: "The official results, beside those of election night", publisher: "IANS", date: 2023-11-03, via: {kind: copy, name: "Daijiworld", url: "https://daijiworld.com/news/newsDisplay?newsID=1136436"}}
   devdiscourse-2026-01-21: {description: "Luxon sets the election for 7 November", publisher: "Devdiscourse", date: 2026-01-21, url: "https://www.devdiscourse.com/article/politics/3776969-new-zealands-election-day-announced-by-prime-minister-luxon"}

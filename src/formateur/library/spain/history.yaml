@@ -180,10 +180,15 @@ events:
     election: {seats: {psoe: 123, pp: 66, cs: 57, up: 42, vox: 24, erc: 15, jxcat: 7, pnv: 6, bildu: 4, cc: 2, na: 2, compromis: 1, prc: 1}}
     sources: [parlgov]
   - date: 2019-11-10
-    election: {seats: {psoe: 120, pp: 89, vox: 52, up: 35, erc: 13, cs: 10, jxcat: 8, pnv: 6, bildu: 5, mas_pais: 2, cup: 2, na: 2, cc: 1, nc: 1, bng: 1, compromis: 1, teruel: 1, prc: 1}}
+    election: {seats: {psoe: 120, pp: 88, vox: 52, up: 35, erc: 13, cs: 10, jxcat: 8, pnv: 7, bildu: 5, mas_pais: 2, cup: 2, na: 2, cc: 1, nc: 1, bng: 1, compromis: 1, teruel: 1, prc: 1}, provisional: true}
+    note: Without the votes from abroad.
     known_why: results were public that night; the sources read are later
-    # The final seats. That night the PNV had seven and the PP 88, until the votes from abroad were counted.
-    sources: [parlgov-2, naciodigital-2019-11, catalunyapress-2020-01-05]
+    sources: [parlgov-2, publico-2019-11-13]
+  - date: 2019-11-13
+    count: {seats: {psoe: 120, pp: 89, vox: 52, up: 35, erc: 13, cs: 10, jxcat: 8, pnv: 6, bildu: 5, mas_pais: 2, cup: 2, na: 2, cc: 1, nc: 1, bng: 1, compromis: 1, teruel: 1, prc: 1}, as_elected: true}
+    note: With the votes from abroad.
+    known_why: the count was public that day; some sources read are later
+    sources: [publico-2019-11-13, parlgov-2, naciodigital-2019-11, catalunyapress-2020-01-05]
   - date: 2020-01-07
     government: {head: sanchez, party: psoe, cabinet: [psoe, up], support: [pnv, mas_pais, compromis, nc, bng, teruel], name: Sanchez III, ids: {parlgov: 1605}}
     sources: [parlgov, cia-world-factbook-2020-11-27, wikidata-leaders]
@@ -282,6 +287,7 @@ sources:
   europapress-2025-10-28: {description: "Junts asks its members about the break", publisher: "Europa Press", date: 2025-10-28, url: "https://www.europapress.es/catalunya/noticia-junts-consulta-miercoles-jueves-bases-saber-si-apoyan-ruptura-psoe-20251028191421.html"}
   antena3-2023-11-16: {description: "Sánchez invested, 179 to 171", publisher: "Antena 3", date: 2023-11-16, url: "https://www.antena3.com/noticias/espana/video-lagrimas-emocion-begona-gomez-proclamarse-pedro-sanchez-como-presidente_2023111665561c9af6ca720001223021.html"}
   senate-members: {description: "The senators of the fifteenth legislature, with their groups", publisher: "Senado de España", via: unknown}
+  publico-2019-11-13: {description: "The votes from abroad move a seat in Biscay from the PNV to the PP", publisher: "Público", date: 2019-11-13, url: "https://www.publico.es/politica/pp-provisionalmente-escano-bizkaia-pierde-pnv.html"}
   cope-2023-07-28: {description: "The votes from abroad move a seat in Madrid from the PSOE to the PP; the seats of all parties", publisher: "COPE", date: 2023-07-28, url: "https://imagenes.cope.es/actualidad/elecciones/elecciones-23j/noticias/voto-cera-quita-escano-psoe-madrid-solo-valdria-con-junts-para-investir-sanchez-20230728_2834288.html"}
   wikipedia-chamber: {description: "Congress of Deputies", publisher: "Wikipedia", date: 2026-08-15, url: "https://en.wikipedia.org/w/index.php?oldid=1369241127", via: {kind: cited, name: "Kodwerk's data set Polity", url: "https://github.com/Kodwerk-AB/polity/blob/87e6f7bbfd/data/polity.json"}}
   wikipedia-suarez-1980: {title: "1980 vote of no confidence in the government of Adolfo Suárez", publisher: "Wikipedia", url: "https://en.wikipedia.org/wiki/1980_vote_of_no_confidence_in_the_government_of_Adolfo_Su%C3%A1rez"}
