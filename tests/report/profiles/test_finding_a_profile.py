@@ -81,7 +81,7 @@ def test_an_envoy_is_one_person_at_home_and_abroad() -> None:
 @pytest.mark.parametrize(
     ("name", "told"),
     [
-        ("Merkle", "Angela Merkel (Germany, chancellor"),
+        ("Merkle", "Angela Merkel (Germany, chancellor, on record "),
         ("Germany/Grünnen", "in the record of Germany"),
         ("iraq-person-malikki", "iraq-person-maliki"),
         ("Zzyzx", "in the 220 records"),

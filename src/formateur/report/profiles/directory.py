@@ -57,7 +57,8 @@ class Entity(NamedTuple):
         """Return what tells it from a namesake: its country, its role, and its years."""
         home = self.home
         facts = ("outside power",) if home.kind == "power" else (home.country, home.role)
-        return f"{home.name} ({', '.join(filter(None, (*facts, self.years)))})"
+        years = self.years and f"on record {self.years}"  # bare, they read as a term of office
+        return f"{home.name} ({', '.join(filter(None, (*facts, years)))})"
 
 
 class Directory:
