@@ -99,19 +99,17 @@ def check(
 def _list_stale(places: Sequence[str], output_format: str, output: Path | None) -> None:
     """Print what is overdue or old in some polities, or in all, with the user's own events."""
     from formateur.record.catalog.library import library_polities, polity_id_of
-    from formateur.record.polity import Polity
     from formateur.report.listings.stale import stale_report
-    from formateur.storage.files import load_or_library
     from formateur.storage.lookup import find_polity
 
     polity_ids = [find_polity(polity_id_of(place)) for place in places] or library_polities()
     with progress_line("reading") as progress:
 
-        def load(polity_id: str) -> Polity:
+        def shown(polity_id: str) -> str:
             progress(polity_id)
-            return load_or_library(polity_id)
+            return polity_id
 
-        report = stale_report(map(load, dict.fromkeys(polity_ids)), today())
+        report = stale_report(map(shown, polity_ids), today())
     print_report(report, output_format, output)
 
 

@@ -50,7 +50,6 @@ from formateur.report.timeline.event_list import events_report
 from formateur.scenarios.scenario import Scenario
 from formateur.spelling import normalize_name
 from formateur.storage.briefings import read_briefing
-from formateur.storage.files import load_or_library
 from formateur.storage.lookup import find_in_library
 from formateur.web.addresses import day_page, page_address, place_of, published_days, year_address
 from formateur.web.profile_links import is_published
@@ -287,7 +286,7 @@ class Assistant:
             saved = read_briefing(briefing)
             return _result(todo_report(saved.countries, today(), saved.title))
         names = [polity_named(place)] if place else library_polities()
-        report = stale_report(map(load_or_library, names), today(), is_brief=not place)
+        report = stale_report(names, today(), is_brief=not place)
         lead, *listed = report.sections
         answers = question_sections(todo_list(names, today()))
         return _result(replace(report, sections=(lead, *answers, *listed)))

@@ -12,7 +12,7 @@ from formateur.record.catalog.countries import places
 from formateur.record.catalog.library import RECORD_DATE, library_polities
 from formateur.record.model.ranges import ONE_DAY
 from formateur.report.listings.coverage import coverage_report
-from formateur.report.listings.stale import first_overdue
+from formateur.report.listings.stale import first_overdue, record_age
 from formateur.report.listings.todo import known_and_due
 from formateur.report.profiles.listings import polity_listing
 from formateur.report.profiles.powers_abroad import powers_abroad
@@ -43,6 +43,7 @@ def fill_polity(polity_id: str) -> None:
         polity_listing,
         known_and_due,
         first_overdue,
+        record_age,
         formations_of_polity,
     ):
         fill(polity_id, with_own=False)

@@ -23,7 +23,7 @@ def _own_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def tasks(place: str, today: str) -> dict[str, list[str]]:
-    tables = stale_report([fm.load(place)], date.fromisoformat(today)).find(Table)
+    tables = stale_report([fm.load(place).id], date.fromisoformat(today)).find(Table)
     return {table.topic: [row["since"] for row in table.rows] for table in tables}
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from formateur.constitution.step_text import acting_body, verb_phrase
 from formateur.editing.open_matters import (
@@ -28,10 +28,11 @@ from formateur.report.listings.newer_reports import all_reports_section
 from formateur.report.parts.upcoming import deadline_task
 from formateur.report.wording.naming import Names
 from formateur.storage.files import load_or_library
-from formateur.storage.inbox import item_id, read_inbox
+from formateur.storage.inbox import item_id, polities_with_inbox, read_inbox
 from formateur.storage.polity_cache import cached_for_polity
 
 UNREAD = timedelta(days=90)  # after which a polity's sources want reading again
+OVERDUE_KINDS, OLD_KINDS = ("passed", "open"), ("counts", "unread")
 COLUMNS = ("name", "since", "to_do")
 Tasks = Iterator[tuple[date, str]]
 
@@ -148,7 +149,7 @@ def overdue_items(polity_ids: Iterable[str], today: date) -> list[Overdue]:
     return sorted(items, key=lambda item: (item.name, item.day))
 
 
-def old_counts(latest: Situation, today: date) -> Tasks:  # noqa: ARG001 - as the others
+def old_counts(latest: Situation) -> Tasks:
     """Yield each chamber whose seat count is missing, or older than the latest event."""
     polity = latest.period.polity
     entries = {entry.key: entry for entry in (*polity.log, *latest.entries)}
@@ -164,13 +165,32 @@ def old_counts(latest: Situation, today: date) -> Tasks:  # noqa: ARG001 - as th
             yield entry.day, phrase("stale-count", chamber=chamber, date=format_day(last_event))
 
 
-def unread_sources(latest: Situation, today: date) -> Tasks:
-    """Yield the day up to which sources were read, if that is long ago."""
-    if latest.day < today - UNREAD:
-        yield latest.day, phrase("stale-unread")
+def record_age(polity_id: str, *, with_own: bool = True) -> dict[str, Any]:
+    """Return a polity's ``name``, its latest ``day`` and its `old_counts`, without loading it."""
+    return dict(cached_for_polity("age", polity_id, _record_age, with_own=with_own))
 
 
-def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = False) -> Report:
+def _record_age(polity: Polity) -> dict[str, Any]:
+    latest = polity.on(polity.ends)
+    counts = [(str(day), task) for day, task in old_counts(latest)]
+    return {"name": polity.name, "day": str(latest.day), "counts": counts}
+
+
+def _stale_tasks(polity_id: str, today: date) -> dict[str, list[tuple[date, str]]]:
+    """Return what is overdue or old in a polity's record, by its kind."""
+    age, tasks = record_age(polity_id), {}
+    if may_be_overdue(polity_id, today):
+        polity = load_or_library(polity_id)
+        latest = polity.on(polity.ends)
+        tasks["passed"] = [*undismissed_dates(latest, today)]
+        tasks["open"] = [*open_formations(latest, today)]
+    tasks["counts"] = [(date.fromisoformat(day), task) for day, task in age["counts"]]
+    if (day := date.fromisoformat(age["day"])) < today - UNREAD:
+        tasks["unread"] = [(day, phrase("stale-unread"))]
+    return tasks
+
+
+def stale_report(polity_ids: Iterable[str], today: date, *, is_brief: bool = False) -> Report:
     """List what is overdue or old in some polities' records, the oldest first within each kind.
 
     One that ``is_brief`` has only the dates that have passed and the open formations. Newer reports
@@ -178,25 +198,22 @@ def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = Fa
 
     Examples
     --------
-    >>> import formateur as fm
-    >>> stale_report([fm.load("Germany")], date(2030, 1, 1)).table("passed").rows[0]["to_do"]
+    >>> stale_report(["germany"], date(2030, 1, 1)).table("passed").rows[0]["to_do"]
     'What came of the presidential election?'
     """
-    latest = {polity.name.removeprefix("the "): polity.on(polity.ends) for polity in polities}
-    kinds = {"passed": undismissed_dates, "open": open_formations}
-    kinds |= {} if is_brief else {"counts": old_counts, "unread": unread_sources}
+    tasks = {place: _stale_tasks(place, today) for place in polity_ids}
+    names = {place: capitalize(record_age(place)["name"].removeprefix("the ")) for place in tasks}
     tables = []
-    for kind, find in kinds.items():
+    for kind in OVERDUE_KINDS if is_brief else (*OVERDUE_KINDS, *OLD_KINDS):
         rows = []
-        for name, situation in latest.items():
-            for day, task in find(situation, today):
-                rows.append(
-                    {"name": capitalize(name), "since": str(day), "to_do": capitalize(task)}
-                )
+        for place, name in names.items():
+            for day, task in tasks[place].get(kind, ()):
+                rows.append({"name": name, "since": str(day), "to_do": capitalize(task)})
         rows.sort(key=lambda row: row["since"])
         if rows:
             tables.append(build_table(kind, rows, COLUMNS, phrase("stale-kind", kind=kind)))
-    reports = all_reports_section(situation.polity for situation in latest.values())
+    with_inbox = {*polities_with_inbox()}
+    reports = all_reports_section(load_or_library(place) for place in tasks if place in with_inbox)
     number = sum(len(table.rows) for table in tables) + (reports.total if reports else 0)
     lead = say_note("stale-headline", number=number)
     report = table_report("stale", phrase("stale-title", date=format_day(today)), [lead], tables)
