@@ -210,12 +210,6 @@ events:
     note: the sitting of the 9th, shortly after midnight; the Speaker resigns and Ayaz Sadiq takes the chair; PTI is not in the hall. Of the 177 the chair, the member of Jamaat-e-Islami and Ali Wazir do not vote
     sources: [orissapost-2022-04-11, grokipedia-2022, dailypakistan-2022-04-11]
   - date: 2022-04-10
-    government: {status: caretaker}
-    note: by art. 95(4) he ceases to hold office; the reports do not say that he was asked to stay on
-    basis: inferred
-    unchecked: [note]
-    sources: [orissapost-2022-04-11]
-  - date: 2022-04-10
     office: {speaker: vacant}
     sources: [orissapost-2022-04-11]
   - date: 2022-04-10

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import date
 from itertools import takewhile
 
 from formateur.constitution.consequences import VotePurpose, is_formality, purpose_of
@@ -226,7 +227,7 @@ def _government_at(ballot: RecordedBallot, situation: Situation) -> str | None:
         return _nominee_at(ballot, situation)
     eve = eve_of(ballot.day, situation)
     if purpose == "censure" or ballot.step not in situation.procedure.steps:
-        return eve.government.head
+        return _head_before(ballot.day, eve)
     for entry in reversed(situation.valid_entries):
         event, step = entry.what, getattr(entry.what, "step", None)
         fills = getattr(situation.procedure.steps.get(step or ""), "fills", None)
@@ -236,6 +237,15 @@ def _government_at(ballot: RecordedBallot, situation: Situation) -> str | None:
             return event.whom
         if isinstance(event, events.HeldBallot) and (event.elected or event.candidate):
             return event.elected or event.candidate
+    return eve.government.head
+
+
+def _head_before(day: date, eve: Situation) -> str | None:
+    """Return who led the government when a ``day`` began."""
+    heads = eve.state.heads
+    # A period's first day is its own eve, and a successor may be in office by its end.
+    if len(heads) > 1 and heads[-1].since == day:
+        return heads[-2].who
     return eve.government.head
 
 
