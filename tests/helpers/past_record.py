@@ -39,6 +39,7 @@ SOURCE = "made-up"
 CONTENTS = Path(__file__).parents[1] / "data" / "past_record.yaml"
 BUILD = Path(__file__).parents[2] / "build" / "past-record"
 EVENT = re.compile(r"(?m)^  - .*?(?P<day>\d{4}(-\d\d){0,2}).*\n(?:    .*\n)*")
+STOOD = re.compile(r"(?m)^    - \{elections: \[(?P<day>[\d-]+)\].*\n")
 # What these remember is the same for every record, and slow to work out again.
 UNAFFECTED = ("syntax", "voting", "report.document.messages", "web.figures")
 real_today = arguments.today
@@ -76,6 +77,9 @@ def cut_polity(polity_id: str, ends: date, parent: Path) -> Path:
     folder = shutil.copytree(PACKAGED / polity_id, parent / polity_id)
     set_as_of(folder / POLITY_FILE, ends)
     _drop_later_events(folder / HISTORY_FILE, ends)
+    if (profiles := folder / library.PROFILES_FILE).exists():
+        _replace(profiles, STOOD, lambda row: row[0] if row["day"] <= str(ends) else "")
+        _replace(profiles, r"(?m)^  \w+:\n(?!    )", "")  # a party that has no row left
     for path in formation_files(folder).values():
         header = read_data(path, before="events")
         if header["begins"] > str(ends):
