@@ -172,11 +172,7 @@ def divide(folder: Path, formation: fm.Formation, cut: date) -> None:
 
 @pytest.mark.parametrize(
     "name",
-    sampled(
-        fm.library_formations(),
-        # Pakistan's is divided on the day of a censure, at whose end Khan is no longer in office.
-        quick=["kenya-2007", "malaysia-2020", "germany-2017", "pakistan-2022"],
-    ),
+    sampled(fm.library_formations(), quick=["kenya-2007", "malaysia-2020", "germany-2017"]),
 )
 def test_a_real_formation_is_the_same_in_two_files(tmp_path: Path, name: str) -> None:
     formation = fm.load(name).formation(name)

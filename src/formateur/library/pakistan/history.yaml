@@ -384,11 +384,6 @@ events:
   - date: 2022-03-08
     count: {seats: {pti: 155, pmln: 84, ppp: 56, mma: 14, ji: 1, mqm: 7, pmlq: 4, pmlq_against: 1, bap_jalal: 1, bap: 4, bnpm: 4, gda: 3, aml: 1, anp: 1, jwp: 1, independents: 4}, vacant: 1}
     unchecked: true
-  - date: 2022-04-10
-    government: {status: caretaker}
-    note: by art. 95(4) he ceases to hold office; the reports do not say that he was asked to stay on
-    basis: inferred
-    unchecked: true
   - date: 2022-04-11
     government: {head: shehbaz, party: pmln, cabinet: [pmln, ppp, mma, mqm, bap, pmlq_against, jwp], support: [bnpm, anp], how: elected, vote: {date: 2022-04-11, in_favour: 174, against: 0}}   # the ministers were sworn in on 19 April
     note: Imran Khan had lost a vote of no confidence on 10 April 2022.
