@@ -172,7 +172,10 @@ def divide(folder: Path, formation: fm.Formation, cut: date) -> None:
 
 @pytest.mark.parametrize(
     "name",
-    sampled(fm.library_formations(), quick=["kenya-2007", "malaysia-2020", "germany-2017"]),
+    sampled(  # Pakistan's is divided on the day of a censure, whose headline names who fell
+        fm.library_formations(),
+        quick=["kenya-2007", "malaysia-2020", "germany-2017", "pakistan-2022"],
+    ),
 )
 def test_a_real_formation_is_the_same_in_two_files(tmp_path: Path, name: str) -> None:
     formation = fm.load(name).formation(name)
