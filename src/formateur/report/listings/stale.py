@@ -32,7 +32,6 @@ from formateur.storage.inbox import item_id, polities_with_inbox, read_inbox
 from formateur.storage.polity_cache import cached_for_polity
 
 UNREAD = timedelta(days=90)  # after which a polity's sources want reading again
-OVERDUE_KINDS, OLD_KINDS = ("passed", "open"), ("counts", "unread")
 COLUMNS = ("name", "since", "to_do")
 Tasks = Iterator[tuple[date, str]]
 
@@ -203,8 +202,11 @@ def stale_report(polity_ids: Iterable[str], today: date, *, is_brief: bool = Fal
     """
     tasks = {place: _stale_tasks(place, today) for place in polity_ids}
     names = {place: capitalize(record_age(place)["name"].removeprefix("the ")) for place in tasks}
+    kinds = ["passed", "open"]
+    if not is_brief:
+        kinds += ["counts", "unread"]
     tables = []
-    for kind in OVERDUE_KINDS if is_brief else (*OVERDUE_KINDS, *OLD_KINDS):
+    for kind in kinds:
         rows = []
         for place, name in names.items():
             for day, task in tasks[place].get(kind, ()):
