@@ -102,10 +102,13 @@ def test_after_own_events_the_days_that_are_kept_are_as_a_new_site_has_them(
     random, ends = Random(polity_id), library_polity(polity_id).ends
     situation = library_polity(polity_id).on(ends)
     first, second = map(situation.name, random.sample(sorted(situation.composition().parties), 2))
+    crisis = "Parliament is dissolved."
+    if polity_id in ("bosnia", "spain"):  # one's chamber cannot be, and the other's already is
+        crisis = "The government resigns."
     events = [
         (ends + timedelta(1), "Note: a quiet day."),
         (ends + timedelta(3), f"{first} will not govern with {second}."),
-        (ends + timedelta(9), "Parliament is dissolved."),
+        (ends + timedelta(9), crisis),
         (ends - timedelta(random.randrange(1, 20)), "Note: a late report."),
     ]
 
