@@ -30,6 +30,7 @@ from formateur.editing.reference_names import ReferenceNames
 from formateur.editing.typed_events import ElectionResult, TypedEvent
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, UnknownNameError
+from formateur.record.derived.election_counts import is_newer_count
 from formateur.record.model.event import Entry, Event, EventBody
 from formateur.record.period import Period
 from formateur.record.situation import Situation
@@ -174,7 +175,8 @@ def assert_unchanged_by_correction(place: str, entry: Entry) -> None:
     corrected = propose_event(place, entry.day, sent, source, today=TODAY, replaces=reference).draft
     (saved,) = map(Event.model_validate, corrected.written)
     fields = written_fields(entry.what)
-    if entry.event.kind == "election" and "seats" in fields:  # the size is always spelt out
+    is_result = entry.event.kind == "election" or is_newer_count(entry.what)
+    if is_result and "seats" in fields:  # the size is always spelt out
         fields.setdefault("members", draft.on(entry.day).composition().whole.members)
     assert written_fields(saved.what) == fields, (place, reference)
     for key in ("day", "id", "terms", "basis", "confidence", "news", "turning_point", "observed"):
