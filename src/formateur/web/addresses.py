@@ -34,7 +34,7 @@ RELEASED_DAYS = {
     "kosovo": ("2017-08-25", "2025-03-15"),
     "lebanon": ("2023-06-20",),
     "mecklenburg-vorpommern": ("2026-10-13",),
-    "new-zealand": ("2026-11-28",),
+    "new-zealand": ("2020-10-31", "2026-11-28"),
     "northern-ireland": ("2018-02-28",),
     "romania": ("2026-05-20", "2026-06-10", "2026-06-18"),
     "saxony-anhalt": ("2026-11-28",),
