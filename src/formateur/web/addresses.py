@@ -94,8 +94,14 @@ def published_days(period: Period) -> list[date]:
     days = {period.ends, *period.result_days, *(max(entry.day, entry.known) for entry in happened)}
     votes = (entry for entry in period.entries if isinstance(entry.what, HeldBallot | LostSitting))
     days |= {entry.day - timedelta(days=1) for entry in votes}
-    days.update(map(date.fromisoformat, RELEASED_DAYS.get(place_of(period), ())))
+    days |= released_days(place_of(period), period.begins, period.ends)
     return sorted(day for day in days if period.begins <= day <= period.ends)
+
+
+def released_days(place: str, first: date, last: date) -> set[date]:
+    """Return a place's `RELEASED_DAYS` from the ``first`` day to the ``last``."""
+    days = map(date.fromisoformat, RELEASED_DAYS.get(place, ()))
+    return {day for day in days if first <= day <= last}
 
 
 def day_address(period: Period, day: date) -> str:

@@ -13,7 +13,7 @@ from formateur.record.polity import Polity
 from formateur.report.timeline.follow import evenings_between
 from formateur.storage.files import load_or_library
 from formateur.storage.polity_cache import cached_for_polity
-from formateur.web.addresses import NEWS_PAGES_SINCE, day_page, published_days
+from formateur.web.addresses import NEWS_PAGES_SINCE, day_page, published_days, released_days
 from formateur.web.site.page_inputs import record_digest
 from formateur.web.site.pages import Files, Page, PastRecord, day_file, formation_files
 from formateur.web.views.follow_page import further_news_days
@@ -49,7 +49,7 @@ def _list_jobs(polity: Polity) -> list[Any]:
         published = published_days(period)
         if days.is_day_by_day:
             jobs.append(("formation", days.id, [days.id, False], None))
-        for day in sorted({*published, *_evenings_in(polity, days)}):
+        for day in sorted({*published, *_further_days_in(polity, days)}):
             # A page leads to the next, and says so if the record goes no further.
             following = next((later for later in published if later > day), None)
             past = PastRecord(day, f"{digest.until(day)} {following}")
@@ -60,9 +60,10 @@ def _list_jobs(polity: Polity) -> list[Any]:
     return jobs
 
 
-def _evenings_in(polity: Polity, days: DayRange) -> set[date]:
+def _further_days_in(polity: Polity, days: DayRange) -> set[date]:
     first, last = max(days.begins, NEWS_PAGES_SINCE), days.until or date.max
-    return {evening.day for evening in evenings_between(polity, first, last)}
+    evenings = {evening.day for evening in evenings_between(polity, first, last)}
+    return evenings | released_days(polity.id, first, last)
 
 
 def _one_day(polity_id: str, day: str) -> Files:

@@ -11,7 +11,13 @@ from formateur.record.polity import Polity
 from formateur.report.document.messages import phrase
 from formateur.report.timeline.follow import FollowedCountry, evenings_between, follow, follow_all
 from formateur.storage.files import load_or_library
-from formateur.web.addresses import FEED_PREFIX, NEWS_PAGES_SINCE, feed_address, published_days
+from formateur.web.addresses import (
+    FEED_PREFIX,
+    NEWS_PAGES_SINCE,
+    feed_address,
+    published_days,
+    released_days,
+)
 from formateur.web.feeds import atom, ics
 from formateur.web.news_items import MAX_WORLD_ENTRIES, latest_news, world_news
 from formateur.web.render import render
@@ -70,14 +76,17 @@ def polity_feeds(polity_id: str, today: date, url: str | None = None) -> Iterato
         yield ".ics", ics([country])
 
 
-def further_news_days(
-    polity: Polity, first: date = date.min, last: date = date.max
-) -> Iterator[date]:
-    """Yield the days to which `news_address` leads, apart from the `published_days`."""
+def further_news_days(polity: Polity, first: date = date.min, last: date = date.max) -> list[date]:
+    """Return the days to which `news_address` leads, or once led, but for the `published_days`."""
     published = cache(published_days)
+    days = set()
     for evening in reversed([*evenings_between(polity, max(first, NEWS_PAGES_SINCE), last)]):
         if evening.day not in published(evening.period) and evening.lines:
-            yield evening.day
+            days.add(evening.day)
+    for day in released_days(polity.id, first, last):
+        if day not in published(polity.period_on(day)):
+            days.add(day)
+    return sorted(days)
 
 
 def follow_page(today: date) -> Iterator[tuple[str, str]]:
