@@ -15,6 +15,7 @@ from helpers.small import ALLIES_VETO, load_text
         ("brief Turkey 2019-03-01", "Turkey's president", "president since 9 July 2018"),
         ("brief Syria 2025-06-01", "Syria's president", "president since 29 March"),
         ("brief Pakistan 2024-02-21", "now seated", "a minority"),  # 70 seats were unfilled
+        ("brief Pakistan 2022-04-10", "removed from office", "Khan stays on"),
         ("brief Pakistan 2002-10-14", "smaller parties 51", "members of no party"),
         ("brief 'South Africa' 2024-06-09", "Exploratory talks between", "A government of"),
         ("timeline 'South Africa' --since 2024-06-01", "proposed exploratory", "DA proposed a gov"),

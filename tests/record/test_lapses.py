@@ -112,7 +112,6 @@ def test_an_inferred_ending_is_no_news() -> None:
         ("Sweden", "2021-06-21"),
         ("France", "2024-12-04"),
         ("France", "2025-09-08"),
-        ("Pakistan", "2022-04-10"),
         ("Bulgaria", "2022-06-22"),
         ("Nepal", "2024-07-12"),
         ("Germany", "2024-12-16"),
@@ -121,6 +120,12 @@ def test_an_inferred_ending_is_no_news() -> None:
 )
 def test_a_lost_ballot_is_a_lost_vote(place: str, day: str) -> None:
     assert fm.brief(fm.load(place).on(day)).answer.fate == "lost vote"
+
+
+def test_a_removal_on_the_day_of_a_lost_vote_is_the_graver_fate() -> None:
+    brief = fm.brief(fm.load("Pakistan").on("2022-04-10"))
+    assert brief.answer.fate == "removed"
+    assert "brought down Imran Khan's government" in brief.headline
 
 
 def test_a_lost_vote_leaves_the_powers_that_the_law_leaves() -> None:

@@ -384,6 +384,10 @@ events:
   - date: 2022-03-08
     count: {seats: {pti: 155, pmln: 84, ppp: 56, mma: 14, ji: 1, mqm: 7, pmlq: 4, pmlq_against: 1, bap_jalal: 1, bap: 4, bnpm: 4, gda: 3, aml: 1, anp: 1, jwp: 1, independents: 4}, vacant: 1}
     unchecked: true
+  - date: 2022-04-10
+    tenure: {who: khan, change: removed, by: the National Assembly}
+    note: The Cabinet Division gives notice that he and his ministers left office at once, by art. 95(4).
+    sources: [dailypakistan-2022-04-10]
   - date: 2022-04-11
     government: {head: shehbaz, party: pmln, cabinet: [pmln, ppp, mma, mqm, bap, pmlq_against, jwp], support: [bnpm, anp], how: elected, vote: {date: 2022-04-11, in_favour: 174, against: 0}}   # the ministers were sworn in on 19 April
     note: Imran Khan had lost a vote of no confidence on 10 April 2022.
@@ -589,6 +593,7 @@ sources:
   zeenews-2018-08-13: {description: "The first sitting; the parties behind Khan", publisher: "Zee News", date: 2018-08-13, url: "http://zeenews.india.com/world/watch-imran-khan-bilawal-and-others-take-oath-as-pakistan-national-assembly-members-2132585.html"}
   businesstoday-2018-08-18: {description: "Khan is sworn in; who voted for him", publisher: "Business Today", date: 2018-08-18, url: "https://www.businesstoday.in/latest/economy-politics/story/pti-imran-khan-swearning-in-oath-pakistan-prime-minister-109284-2018-08-18"}
   factbook-2021: {description: "Pakistan: Government, edition of 2021", publisher: CIA World Factbook, url: "https://github.com/MilkMp/CIA-World-Factbooks-Archive-1990-2025/blob/b998f60a91/data/fields/country_fields_2021.sql.gz"}
+  dailypakistan-2022-04-10: {title: "Imran Khan de-notified as Pakistan PM after NA vote", publisher: "Daily Pakistan", date: 2022-04-10, url: "https://en.dailypakistan.com.pk/10-Apr-2022/imran-khan-de-notified-as-pakistan-pm-after-na-vote"}
   urdupoint-2022-04-19: {description: "The cabinet's parties; the BNP-M stays out", publisher: "UrduPoint", date: 2022-04-19, url: "https://www.urdupoint.com/en/pakistan/34-member-coalition-cabinet-takes-oath-1499109.html"}
   samaa-2022-04-21: {description: "The ministers; Cheema went against his party", publisher: "Samaa", date: 2022-04-21, url: "https://www.samaaenglish.tv/news/2022/04/the-faces-of-shehbaz-sharifs-34-member-cabinet/"}
   ani-2023-01-24: {description: "The speaker has accepted PTI's resignations in four batches", publisher: "ANI", date: 2023-01-24, via: {kind: copy, name: "ExBulletin", url: "https://exbulletin.com/politics/2020596/"}}

@@ -243,9 +243,11 @@ def _government_at(ballot: RecordedBallot, situation: Situation) -> str | None:
 def _head_before(day: date, eve: Situation) -> str | None:
     """Return who led the government when a ``day`` began."""
     heads = eve.state.heads
-    # A period's first day is its own eve, and a successor may be in office by its end.
+    # A period's first day is its own eve, and by its end the head may be gone, or succeeded.
     if len(heads) > 1 and heads[-1].since == day:
         return heads[-2].who
+    if eve.day == day and not eve.government.head:
+        return eve.government.cabinet.under
     return eve.government.head
 
 
