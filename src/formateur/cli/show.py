@@ -218,7 +218,7 @@ def _write_site(
         site = write_site(folder, today(), url=url, executor=runner, with_own=with_own)
     print_text(
         f"{(folder / 'index.html').resolve().as_uri()}\n"
-        f"{site.new} pages are new, {site.kept} are as they were."
+        f"{site.new} groups of pages are new, {site.kept} are as they were."
     )
 
 

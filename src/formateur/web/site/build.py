@@ -25,7 +25,7 @@ STATIC_FILES = ""  # the entry in the manifest for styles, scripts and the font
 
 @dataclass(frozen=True, slots=True)
 class BuildCounts:
-    """How many pages are new, and how many were kept."""
+    """How many jobs, each of one page or of several, are new, and how many were kept."""
 
     new: int
     kept: int
