@@ -80,7 +80,7 @@ def further_news_days(polity: Polity, first: date = date.min, last: date = date.
     """Return the days to which `news_address` leads, or once led, but for the `published_days`."""
     published = cache(published_days)
     days = set()
-    for evening in reversed([*evenings_between(polity, max(first, NEWS_PAGES_SINCE), last)]):
+    for evening in evenings_between(polity, max(first, NEWS_PAGES_SINCE), last):
         if evening.day not in published(evening.period) and evening.lines:
             days.add(evening.day)
     for day in released_days(polity.id, first, last):
