@@ -186,10 +186,12 @@ def _vacancy_begins_formation(procedure: Procedure, office: str, starts: tuple[s
 def _appoint_caretaker(state: State, context: Context) -> State:
     """Make the statutory deputy acting head of government; without one, the outgoing head stays.
 
-    A head who resigns on the day of their election never took office (Andersson, 24 November 2021).
+    A new head who resigns on the day of their election never took office (Andersson, 24 November
+    2021). One who was in office before, or only acts, has no such day.
     """
-    if len(state.heads) > 1 and state.heads[-1].since == context.day:
-        return replace(state, heads=state.heads[:-1])
+    *earlier, head = state.heads
+    if earlier and head.since == context.day and head.who != earlier[-1].who and not head.acting:
+        return replace(state, heads=tuple(earlier))
     office = context.procedure.leading_office
     deputy = context.procedure.offices[office].until_filled if office else None
     if deputy in context.procedure.offices and state.holders.get(deputy):

@@ -666,8 +666,8 @@ class Situation:
     def disqualifying_entry(self, person: str, office: str | None) -> Entry | None:
         """Return the event since which somebody cannot get an office (None: lead a cabinet).
 
-        That is a ruling which bars them, their withdrawal, or the last vote on them that the law
-        allows. None if they still can be elected.
+        That is a ruling which bars them, their withdrawal or death, or the last vote on them that
+        the law allows. None if they still can be elected.
         """
         office = office or self.procedure.leading_office
         steps = steps_deciding_on(self.procedure, office)

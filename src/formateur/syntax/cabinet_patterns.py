@@ -13,6 +13,7 @@ from formateur.spelling import name_words
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import HEAD_OF_STATE, person_name
+from formateur.syntax.oaths import EXITS
 from formateur.syntax.step_slots import (
     censure_without_successor,
     confidence_votes,
@@ -411,7 +412,11 @@ def _interpret_dismissal(sentence: TokenizedSentence, slots: Data) -> Interpreta
     if not office:
         raise ModelError(_describe_missing_holder(sentence, {}))
     change = "removed" if stem("remove") in sentence.stems else slots.get("change", "dismissed")
-    tenure = {**slots, **_name_head(sentence), "change": change, "offices": {office: "vacant"}}
+    tenure = {**slots, **_name_head(sentence), "change": change}
+    # A caretaker who has resigned can still die, but the office does not fall vacant again.
+    is_vacant = sentence.situation.state.holders.get(office, "") is None
+    if not (is_vacant and "who" in tenure and change in EXITS):
+        tenure["offices"] = {office: "vacant"}
     yield {"tenure": tenure}
 
 

@@ -57,7 +57,8 @@ def sitting_candidates(
     """
     if vote.must_fail:  # whoever governs must survive
         return (_holder(situation, office),)
-    if nominee := _sole_nominee(situation, procedure, vote):
+    nominee = _sole_nominee(situation, procedure, vote)
+    if nominee and situation.withdrawn.keys().isdisjoint({(nominee, vote.step), (nominee, None)}):
         return (nominee,)
 
     named: list[str] = []

@@ -368,11 +368,7 @@ class Withdrawn(Candidature):
             inspection.add("candidate", message=message, warning=True)
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
-        builder.withdrawn[self.candidate, self.step] = entry
-        for step, people in builder.candidates.items():
-            if self.step in (None, step):
-                people.pop(self.candidate, None)
-        builder.cancel_votes_on(self.candidate)  # although a report seldom says so
+        builder.withdraw(self.candidate, self.step, entry)
 
     def describe(self, situation: Situation) -> str:
         return with_reason(f"{situation.name(self.candidate)} no longer stands", self.why)

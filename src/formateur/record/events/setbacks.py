@@ -324,6 +324,9 @@ class TenureChange(OfficeExit):
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         if self.fate is None and self.concerns(builder.state.heads[-1].who):
             _restore_government(builder)
+        who = self.who or builder.state.heads[-1].who
+        if who and self.fate in (Fate.DIED, Fate.KILLED):
+            builder.withdraw(who, None, entry)
         super().apply(entry, builder)
 
     def describe(self, situation: Situation) -> str:

@@ -359,6 +359,7 @@ def _targeted_steps(candidacy: Candidacy, inspection: Inspection) -> list[tuple[
 DISQUALIFICATIONS = {
     "ruling": "is barred",
     "withdraws": "has withdrawn",
+    "tenure": "has died",
     "ballot": "was voted down as often as the law allows",
     "lost_sitting": "has used up the attempts that the law allows",
 }

@@ -635,6 +635,14 @@ class StateBuilder:
         """Drop the sittings that were called to vote on a ``person``."""
         self.sittings = [sitting for sitting in self.sittings if sitting.candidate != person]
 
+    def withdraw(self, who: str, step: str | None, entry: Entry) -> None:
+        """Take somebody out of the race at a ``step``, or at all steps."""
+        self.withdrawn[who, step] = entry
+        for name, people in self.candidates.items():
+            if step in (None, name):
+                people.pop(who, None)
+        self.cancel_votes_on(who)  # although a report seldom says so
+
     def clear_withdrawal(self, who: str | None, step: str, day: date) -> None:
         """Forget the withdrawal of somebody who is named again for the same office."""
         if not who or all(person != who for person, _ in self.withdrawn):

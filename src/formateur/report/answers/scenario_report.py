@@ -422,6 +422,8 @@ class WordedDifference(Difference):
             yield say_step("scenario-formed", country=names.country, who=names.head)
         elif not old.awaits_government and new.awaits_government:
             yield say_step("scenario-falls", government=government)
+        elif (gone := Names(old).head) and not new.government.head:
+            yield say_step("scenario-no-head", who=gone)
         elif new.has_suffered(Gravity.FALLEN) and not old.has_suffered(Gravity.FALLEN):
             if not old.government.acting:  # else it has fallen already
                 yield say_step("scenario-ends", government=government)

@@ -84,6 +84,7 @@ scenario-formed = { $country } would have a government{ $who ->
    *[other] { " " }under { $who }.
 }
 scenario-interim-head = { $who } would lead the government until a new one is formed.
+scenario-no-head = { $who } would no longer lead the government, and the record does not say who would.
 scenario-chosen = { $who } would be chosen as { $office }, and would have yet to take office.
 scenario-falls = { $government } would fall, and a new one would have to be formed.
 scenario-ends = { $government } would lose its hold on office; the rules on record do not say what follows.
